@@ -103,16 +103,16 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     private void refuse(FrameDecoder.LargeFrame large) throws TException {
         KvError error = new KvError.TooLarge("request", large.length, large.lengthMax);
         refuse(
-                Frame.read(large.head),
+                ThriftFrame.read(large.head),
                 large.length > large.lengthMax
                         ? KvFailure.answer(error.code(), error.message(), false).detail()
                         : Overload.MEMORY.detail());
     }
 
-    private void refuse(Frame frame, ErrorDetail detail) throws TException {
+    private void refuse(ThriftFrame frame, ErrorDetail detail) throws TException {
         TMessage call = frame.message();
         write(
-                Frame.write(
+                ThriftFrame.write(
                         frame.encoding(),
                         new TMessage(call.name, TMessageType.REPLY, call.seqid),
                         out -> CallCodec.writeFailure(out, detail)));
@@ -120,7 +120,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, byte[] bytes) throws TException {
-        Frame frame = Frame.read(bytes);
+        ThriftFrame frame = ThriftFrame.read(bytes);
         TMessage message = frame.message();
         if (message.type != TMessageType.CALL) {
             throw new TApplicationException(
@@ -138,17 +138,17 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         updateAutoRead();
     }
 
-    private void refuse(Frame frame, TApplicationException problem) throws TException {
+    private void refuse(ThriftFrame frame, TApplicationException problem) throws TException {
         TMessage call = frame.message();
         write(
-                Frame.write(
+                ThriftFrame.write(
                         frame.encoding(),
                         new TMessage(call.name, TMessageType.EXCEPTION, call.seqid),
                         problem::write));
     }
 
     private <Q extends Message, A extends Message> void serve(
-            Frame frame, KvMethod<Q, A> method, int bytes) throws TException {
+            ThriftFrame frame, KvMethod<Q, A> method, int bytes) throws TException {
         CallCodec.Arguments<Q> arguments;
         try {
             arguments = CallCodec.readArguments(frame.body(), method);
@@ -333,7 +333,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     /** One call in flight. It is answered exactly once. */
     private final class ServedCall<A extends Message> {
 
-        private final Frame.Encoding encoding;
+        private final ThriftFrame.Encoding encoding;
         private final TMessage head;
         private final boolean mayHaveAnEffect;
         private final long timeoutMillis;
@@ -351,7 +351,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         private long heldBytes;
 
         ServedCall(
-                Frame frame,
+                ThriftFrame frame,
                 KvMethod<?, A> method,
                 long timeoutMillis,
                 BufferLimit.Share share,
@@ -395,10 +395,10 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
             }
         }
 
-        private void answer(Frame.Body body) {
+        private void answer(ThriftFrame.Body body) {
             boolean isLarge = false;
             try {
-                TMemoryBuffer written = Frame.write(encoding, head, body);
+                TMemoryBuffer written = ThriftFrame.write(encoding, head, body);
                 isLarge = written.length() > FrameBatch.SMALL_BYTES;
                 frame = written;
             } catch (TException | RuntimeException e) {

@@ -39,7 +39,7 @@ final class ThriftCall<A extends Message> extends PendingCall<A> {
      *
      * @throws TException if the response cannot be decoded; the call has then failed
      */
-    void readResponse(Frame response) throws TException {
+    void readResponse(ThriftFrame response) throws TException {
         try {
             if (response.message().type == TMessageType.EXCEPTION) {
                 setFailure(failure(TApplicationException.readFrom(response.body())));

@@ -229,10 +229,10 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
         // Rounded up, so that the node does not time out before the client does.
         long millis = TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + 1;
         TMemoryBuffer frame =
-                Frame.write(
-                        Frame.Encoding.COMPACT,
+                ThriftFrame.write(
+                        ThriftFrame.Encoding.COMPACT,
                         new TMessage(
-                                Frame.callName(namespace, CallCodec.function(method)),
+                                ThriftFrame.callName(namespace, CallCodec.function(method)),
                                 TMessageType.CALL,
                                 sequenceId),
                         out -> CallCodec.writeArguments(out, request, millis, token));
@@ -284,7 +284,7 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, byte[] bytes) throws TException {
         pingSent = false;
-        Frame frame = Frame.read(bytes);
+        ThriftFrame frame = ThriftFrame.read(bytes);
         ThriftCall<?> call = calls.findSent(frame.message().seqid);
         // The call may be gone, for example because it has timed out.
         if (call != null) {

@@ -6,7 +6,7 @@
  *   <li>A client: {@code ThriftConnection} sends each {@code ThriftCall} over a {@code ThriftLink},
  *       and {@code PagedStream} emulates streams.
  *   <li>A node: {@code ThriftFrontEnd}, {@code ServedConnection}, and {@code PageSink} for streams.
- *   <li>Encoding: {@code Frame}, {@code FrameDecoder}, {@code FrameBatch}, {@code CallCodec}.
+ *   <li>Encoding: {@code ThriftFrame}, {@code FrameDecoder}, {@code FrameBatch}, {@code CallCodec}.
  *       {@code StructCodec} converts Protobuf messages to Thrift structs.
  * </ul>
  */

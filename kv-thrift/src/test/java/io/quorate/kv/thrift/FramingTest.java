@@ -33,14 +33,14 @@ class FramingTest {
     void callsArriveInOrderHoweverTheBytesAreSplit(
             @ForAll @Size(max = 8) List<@IntRange(max = 20_000) Integer> sizes,
             @ForAll @IntRange(min = 1, max = 50_000) int chunkBytes,
-            @ForAll Frame.Encoding encoding)
+            @ForAll ThriftFrame.Encoding encoding)
             throws TException {
         Optional<KvToken> token = Optional.of(KvToken.of("secret"));
         EmbeddedChannel sender = new EmbeddedChannel();
         FrameBatch batch = new FrameBatch(sender);
         for (int size : sizes) {
             batch.add(
-                    Frame.write(
+                    ThriftFrame.write(
                             encoding,
                             new TMessage("ping", TMessageType.CALL, size),
                             out -> CallCodec.writeArguments(out, ping(size), size, token)));
@@ -62,7 +62,7 @@ class FramingTest {
         }
 
         for (int size : sizes) {
-            Frame frame = Frame.read(receiver.readInbound());
+            ThriftFrame frame = ThriftFrame.read(receiver.readInbound());
             assertThat(frame.message().seqid).isEqualTo(size);
             assertThat(CallCodec.readArguments(frame.body(), KvMethod.PING))
                     .isEqualTo(new CallCodec.Arguments<>(ping(size), size, token));

@@ -79,8 +79,8 @@ class ServedConnectionTest {
                                 budget -> true,
                                 new BufferLimit(1 << 20, System::nanoTime).open(() -> {})));
         TMemoryBuffer call =
-                Frame.write(
-                        Frame.Encoding.COMPACT,
+                ThriftFrame.write(
+                        ThriftFrame.Encoding.COMPACT,
                         new TMessage("ping", TMessageType.CALL, 1),
                         out ->
                                 CallCodec.writeArguments(

@@ -35,7 +35,7 @@ class StructCodecTest {
     void everyMessageComesBackAsItWas(@ForAll long seed) throws TException {
         Random random = new Random(seed);
         for (Message kind : messages()) {
-            for (Frame.Encoding encoding : Frame.Encoding.values()) {
+            for (ThriftFrame.Encoding encoding : ThriftFrame.Encoding.values()) {
                 Message message = filled(kind, random, 0);
                 assertThat(decoded(kind, encoded(message, encoding))).isEqualTo(message);
             }
@@ -48,8 +48,8 @@ class StructCodecTest {
         Random random = new Random(seed);
         List<Message> kinds = messages();
         Message kind = kinds.get(random.nextInt(kinds.size()));
-        Frame.Encoding encoding =
-                random.nextBoolean() ? Frame.Encoding.COMPACT : Frame.Encoding.BINARY;
+        ThriftFrame.Encoding encoding =
+                random.nextBoolean() ? ThriftFrame.Encoding.COMPACT : ThriftFrame.Encoding.BINARY;
         byte[] bytes = encoded(filled(kind, random, 0), encoding);
         for (int i = 0; i < 50; i++) {
             byte[] damaged = Arrays.copyOf(bytes, 1 + random.nextInt(bytes.length));
@@ -112,24 +112,27 @@ class StructCodecTest {
         }
     }
 
-    private static byte[] encoded(Message message, Frame.Encoding encoding) throws TException {
+    private static byte[] encoded(Message message, ThriftFrame.Encoding encoding)
+            throws TException {
         return bytes(encoding, out -> StructCodec.write(message, out));
     }
 
-    private static byte[] bytes(Frame.Encoding encoding, Frame.Body body) throws TException {
-        TMemoryBuffer buffer = Frame.write(encoding, new TMessage("x", TMessageType.CALL, 1), body);
+    private static byte[] bytes(ThriftFrame.Encoding encoding, ThriftFrame.Body body)
+            throws TException {
+        TMemoryBuffer buffer =
+                ThriftFrame.write(encoding, new TMessage("x", TMessageType.CALL, 1), body);
         return Arrays.copyOf(buffer.getArray(), buffer.length());
     }
 
     private static Message decoded(Message kind, byte[] bytes) throws TException {
         Message.Builder builder = kind.newBuilderForType();
-        StructCodec.read(Frame.read(bytes).body(), builder);
+        StructCodec.read(ThriftFrame.read(bytes).body(), builder);
         return builder.build();
     }
 
     @ParameterizedTest
     @EnumSource
-    void unknownFieldsAreSkipped(Frame.Encoding encoding) throws TException {
+    void unknownFieldsAreSkipped(ThriftFrame.Encoding encoding) throws TException {
         byte[] bytes =
                 bytes(
                         encoding,
@@ -164,12 +167,13 @@ class StructCodecTest {
                 GetRequest.newBuilder()
                         .setFreshness(Freshness.newBuilder().setKindValue(77))
                         .build();
-        assertThat(decoded(request, encoded(request, Frame.Encoding.COMPACT))).isEqualTo(request);
+        assertThat(decoded(request, encoded(request, ThriftFrame.Encoding.COMPACT)))
+                .isEqualTo(request);
     }
 
     @ParameterizedTest
     @EnumSource
-    void listThatAnnouncesMoreThanTheFrameHoldsIsRefused(Frame.Encoding encoding)
+    void listThatAnnouncesMoreThanTheFrameHoldsIsRefused(ThriftFrame.Encoding encoding)
             throws TException {
         byte[] bytes =
                 bytes(
@@ -185,7 +189,7 @@ class StructCodecTest {
 
     @ParameterizedTest
     @EnumSource
-    void nestingIsBounded(Frame.Encoding encoding) throws TException {
+    void nestingIsBounded(ThriftFrame.Encoding encoding) throws TException {
         byte[] bytes =
                 bytes(
                         encoding,
@@ -203,7 +207,7 @@ class StructCodecTest {
         for (String text : List.of("GET / HTTP/1.1", "\u0001\u0002\u0003", "")) {
             assertThatThrownBy(
                             () ->
-                                    Frame.read(
+                                    ThriftFrame.read(
                                             text.getBytes(java.nio.charset.StandardCharsets.UTF_8)))
                     .isInstanceOf(TException.class);
         }

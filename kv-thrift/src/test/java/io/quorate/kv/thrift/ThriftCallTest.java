@@ -249,8 +249,8 @@ class ThriftCallTest {
                 socket.getOutputStream()
                         .write(
                                 ThriftFrontEndTest.framed(
-                                        Frame.write(
-                                                Frame.Encoding.BINARY,
+                                        ThriftFrame.write(
+                                                ThriftFrame.Encoding.BINARY,
                                                 new TMessage("get", TMessageType.CALL, 1),
                                                 out ->
                                                         CallCodec.writeArguments(

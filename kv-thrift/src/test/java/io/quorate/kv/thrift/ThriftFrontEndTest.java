@@ -155,20 +155,20 @@ class ThriftFrontEndTest {
                 .array();
     }
 
-    private static byte[] call(Frame.Encoding encoding, String function, Message request)
+    private static byte[] call(ThriftFrame.Encoding encoding, String function, Message request)
             throws TException {
         return framed(
-                Frame.write(
+                ThriftFrame.write(
                         encoding,
                         new TMessage(function, TMessageType.CALL, 5),
                         out -> CallCodec.writeArguments(out, request, 0, Optional.empty())));
     }
 
-    static Frame answer(Socket socket) throws IOException, TException {
+    static ThriftFrame answer(Socket socket) throws IOException, TException {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         byte[] bytes = new byte[in.readInt()];
         in.readFully(bytes);
-        return Frame.read(bytes);
+        return ThriftFrame.read(bytes);
     }
 
     private static boolean isEnded(Socket socket) {
@@ -183,12 +183,12 @@ class ThriftFrontEndTest {
 
     @ParameterizedTest
     @EnumSource
-    void answersInTheProtocolOfTheCall(Frame.Encoding encoding) throws Exception {
+    void answersInTheProtocolOfTheCall(ThriftFrame.Encoding encoding) throws Exception {
         Socket socket = socket(frontEnd(FrontEndLimits.DEFAULT));
         PingRequest request =
                 PingRequest.newBuilder().setPayload(ByteString.copyFromUtf8("hello")).build();
         socket.getOutputStream().write(call(encoding, "ping", request));
-        Frame answer = answer(socket);
+        ThriftFrame answer = answer(socket);
         assertThat(answer.encoding()).isEqualTo(encoding);
         assertThat(answer.message()).isEqualTo(new TMessage("ping", TMessageType.REPLY, 5));
         assertThat(CallCodec.readResult(answer.body(), KvMethod.PING).getPayload())
@@ -199,19 +199,23 @@ class ThriftFrontEndTest {
     void unknownFunctionIsRefusedAndTheConnectionGoesOn() throws Exception {
         Socket socket = socket(frontEnd(FrontEndLimits.DEFAULT));
         socket.getOutputStream()
-                .write(call(Frame.Encoding.BINARY, "nosuch", PingRequest.getDefaultInstance()));
-        Frame refusal = answer(socket);
+                .write(
+                        call(
+                                ThriftFrame.Encoding.BINARY,
+                                "nosuch",
+                                PingRequest.getDefaultInstance()));
+        ThriftFrame refusal = answer(socket);
         assertThat(refusal.message()).isEqualTo(new TMessage("nosuch", TMessageType.EXCEPTION, 5));
         assertThat(TApplicationException.readFrom(refusal.body()).getType())
                 .isEqualTo(TApplicationException.UNKNOWN_METHOD);
         socket.getOutputStream()
-                .write(call(Frame.Encoding.BINARY, "ping", PingRequest.getDefaultInstance()));
+                .write(call(ThriftFrame.Encoding.BINARY, "ping", PingRequest.getDefaultInstance()));
         assertThat(answer(socket).message().type).isEqualTo(TMessageType.REPLY);
     }
 
     @ParameterizedTest
     @EnumSource
-    void argumentsThatCannotBeReadAreRefusedAndTheConnectionGoesOn(Frame.Encoding encoding)
+    void argumentsThatCannotBeReadAreRefusedAndTheConnectionGoesOn(ThriftFrame.Encoding encoding)
             throws Exception {
         Socket socket = socket(frontEnd(FrontEndLimits.DEFAULT));
         byte[] noText =
@@ -221,7 +225,7 @@ class ThriftFrontEndTest {
         }
         byte[] cutOff =
                 framed(
-                        Frame.write(
+                        ThriftFrame.write(
                                 encoding,
                                 new TMessage("get", TMessageType.CALL, 5),
                                 out ->
@@ -229,7 +233,7 @@ class ThriftFrontEndTest {
                                                 new TField("", TType.STRUCT, (short) 1))));
         for (byte[] bad : List.of(noText, cutOff)) {
             socket.getOutputStream().write(bad);
-            Frame refusal = answer(socket);
+            ThriftFrame refusal = answer(socket);
             assertThat(refusal.message()).isEqualTo(new TMessage("get", TMessageType.EXCEPTION, 5));
             assertThat(TApplicationException.readFrom(refusal.body()))
                     .hasMessageContaining("the arguments cannot be read")
@@ -240,14 +244,14 @@ class ThriftFrontEndTest {
         }
         assertThat(service.gets).hasValue(0);
         socket.getOutputStream()
-                .write(call(Frame.Encoding.BINARY, "ping", PingRequest.getDefaultInstance()));
+                .write(call(ThriftFrame.Encoding.BINARY, "ping", PingRequest.getDefaultInstance()));
         assertThat(answer(socket).message().type).isEqualTo(TMessageType.REPLY);
     }
 
     private static byte[] writeCall(byte type, long timeoutMillis) throws TException {
         return framed(
-                Frame.write(
-                        Frame.Encoding.BINARY,
+                ThriftFrame.write(
+                        ThriftFrame.Encoding.BINARY,
                         new TMessage("write", type, 5),
                         out ->
                                 CallCodec.writeArguments(
@@ -274,7 +278,7 @@ class ThriftFrontEndTest {
         await(() -> service.writes.size() == 1);
         // A timeout without any delay would end the call before this.
         socket.getOutputStream()
-                .write(call(Frame.Encoding.BINARY, "ping", PingRequest.getDefaultInstance()));
+                .write(call(ThriftFrame.Encoding.BINARY, "ping", PingRequest.getDefaultInstance()));
         assertThat(answer(socket).message().name).isEqualTo("ping");
         service.writes.remove().complete(WriteReply.newBuilder().setVersion(9).build());
         assertThat(CallCodec.readResult(answer(socket).body(), KvMethod.WRITE).getVersion())
@@ -363,8 +367,9 @@ class ThriftFrontEndTest {
     void connectionThatIsIdleIsClosedAndOneThatWaitsIsNot() throws Exception {
         ThriftFrontEnd frontEnd = frontEnd(limits(10, 100, 1 << 20, 1 << 20, 60_000, 300));
         // Encoded first, since the connection is idle until the call arrives.
-        byte[] write = call(Frame.Encoding.COMPACT, "write", WriteRequest.getDefaultInstance());
-        Future<Frame> answer = holdCall(frontEnd, write);
+        byte[] write =
+                call(ThriftFrame.Encoding.COMPACT, "write", WriteRequest.getDefaultInstance());
+        Future<ThriftFrame> answer = holdCall(frontEnd, write);
         assertThat(isEnded(socket(frontEnd))).isTrue();
         service.writes.remove().complete(WriteReply.newBuilder().setVersion(3).build());
         assertThat(CallCodec.readResult(answer.get().body(), KvMethod.WRITE).getVersion())
@@ -372,11 +377,11 @@ class ThriftFrontEndTest {
     }
 
     /** Connects again if a pause lets the connection go idle before its call arrives. */
-    private Future<Frame> holdCall(ThriftFrontEnd frontEnd, byte[] call) throws IOException {
+    private Future<ThriftFrame> holdCall(ThriftFrontEnd frontEnd, byte[] call) throws IOException {
         while (true) {
             Socket socket = socket(frontEnd);
             socket.getOutputStream().write(call);
-            FutureTask<Frame> answer = new FutureTask<>(() -> answer(socket));
+            FutureTask<ThriftFrame> answer = new FutureTask<>(() -> answer(socket));
             new Thread(answer).start();
             await(() -> answer.isDone() || !service.writes.isEmpty());
             if (!service.writes.isEmpty()) {
@@ -420,7 +425,7 @@ class ThriftFrontEndTest {
     void answersWaitForAClientThatReadsLateAndNoneIsLost() throws Exception {
         ThriftFrontEnd frontEnd = frontEnd(limits(10, 4_096, 256 << 20, 8 << 20, 60_000, 60_000));
         Socket late = socket(frontEnd);
-        byte[] get = call(Frame.Encoding.COMPACT, "get", KvMethod.GET.request());
+        byte[] get = call(ThriftFrame.Encoding.COMPACT, "get", KvMethod.GET.request());
         for (int i = 0; i < 100; i++) {
             late.getOutputStream().write(get);
         }
@@ -436,7 +441,7 @@ class ThriftFrontEndTest {
         service.holdsGets = true;
         ThriftFrontEnd frontEnd = frontEnd(limits(10, 4_096, 256 << 20, 8 << 20, 60_000, 60_000));
         Socket deaf = socket(frontEnd);
-        byte[] get = call(Frame.Encoding.COMPACT, "get", KvMethod.GET.request());
+        byte[] get = call(ThriftFrame.Encoding.COMPACT, "get", KvMethod.GET.request());
         for (int i = 0; i < 40; i++) {
             deaf.getOutputStream().write(get);
         }
@@ -454,8 +459,8 @@ class ThriftFrontEndTest {
         socket.getOutputStream()
                 .write(
                         framed(
-                                Frame.write(
-                                        Frame.Encoding.COMPACT,
+                                ThriftFrame.write(
+                                        ThriftFrame.Encoding.COMPACT,
                                         new TMessage(function, TMessageType.CALL, 1),
                                         out ->
                                                 CallCodec.writeArguments(
@@ -463,7 +468,7 @@ class ThriftFrontEndTest {
                                                         method.request(),
                                                         20,
                                                         Optional.empty()))));
-        Frame answer = answer(socket);
+        ThriftFrame answer = answer(socket);
         assertThat(failure(() -> CallCodec.readResult(answer.body(), method)).detail())
                 .satisfies(
                         detail -> {
@@ -475,7 +480,11 @@ class ThriftFrontEndTest {
         // The first answer may overtake one that the other thread would write.
         for (int i = 0; i < 2; i++) {
             socket.getOutputStream()
-                    .write(call(Frame.Encoding.BINARY, "ping", PingRequest.getDefaultInstance()));
+                    .write(
+                            call(
+                                    ThriftFrame.Encoding.BINARY,
+                                    "ping",
+                                    PingRequest.getDefaultInstance()));
             assertThat(answer(socket).message().name).isEqualTo("ping");
         }
     }

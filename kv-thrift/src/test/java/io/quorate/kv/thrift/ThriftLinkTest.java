@@ -74,14 +74,16 @@ class ThriftLinkTest {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         byte[] bytes = new byte[in.readInt()];
         in.readFully(bytes);
-        return Frame.read(bytes).message();
+        return ThriftFrame.read(bytes).message();
     }
 
-    private static void answer(Socket socket, TMessage call, byte type, Frame.Body body)
+    private static void answer(Socket socket, TMessage call, byte type, ThriftFrame.Body body)
             throws IOException, TException {
         TMemoryBuffer frame =
-                Frame.write(
-                        Frame.Encoding.COMPACT, new TMessage(call.name, type, call.seqid), body);
+                ThriftFrame.write(
+                        ThriftFrame.Encoding.COMPACT,
+                        new TMessage(call.name, type, call.seqid),
+                        body);
         DataOutputStream out = new DataOutputStream(socket.getOutputStream());
         out.writeInt(frame.length());
         out.write(frame.getArray(), 0, frame.length());

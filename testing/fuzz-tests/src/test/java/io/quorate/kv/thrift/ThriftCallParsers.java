@@ -30,7 +30,7 @@ public final class ThriftCallParsers {
 
     private static final Optional<KvToken> TOKEN = Optional.of(KvToken.of("token"));
 
-    private record Call(Frame.Encoding encoding, KvMethod<?, ?> method, Message message) {}
+    private record Call(ThriftFrame.Encoding encoding, KvMethod<?, ?> method, Message message) {}
 
     private ThriftCallParsers() {}
 
@@ -38,7 +38,7 @@ public final class ThriftCallParsers {
         Bytes head = Parts.hex("82210103").concat(Bytes.utf8("get"));
         return Parser.ofCodec(
                         input -> {
-                            Frame frame = Frame.read(input.toByteArray());
+                            ThriftFrame frame = ThriftFrame.read(input.toByteArray());
                             KvMethod<?, ?> method =
                                     Parser.required(CallCodec.method(frame.message().name));
                             return new Call(
@@ -77,7 +77,7 @@ public final class ThriftCallParsers {
                                         samples(KvMethod::reply).stream(),
                                         Stream.of(
                                                 new Call(
-                                                        Frame.Encoding.COMPACT,
+                                                        ThriftFrame.Encoding.COMPACT,
                                                         KvMethod.GET,
                                                         Overload.MEMORY.detail())))
                                 .toList())
@@ -86,7 +86,7 @@ public final class ThriftCallParsers {
     }
 
     private static Call readResult(Bytes input) throws TException {
-        Frame frame = Frame.read(input.toByteArray());
+        ThriftFrame frame = ThriftFrame.read(input.toByteArray());
         KvMethod<?, ?> method = Parser.required(CallCodec.method(frame.message().name));
         try {
             return new Call(frame.encoding(), method, CallCodec.readResult(frame.body(), method));
@@ -102,8 +102,8 @@ public final class ThriftCallParsers {
                 calls.add(
                         new Call(
                                 calls.size() % 2 == 0
-                                        ? Frame.Encoding.COMPACT
-                                        : Frame.Encoding.BINARY,
+                                        ? ThriftFrame.Encoding.COMPACT
+                                        : ThriftFrame.Encoding.BINARY,
                                 method,
                                 message));
             }
@@ -111,9 +111,9 @@ public final class ThriftCallParsers {
         return calls;
     }
 
-    private static Bytes write(Call call, Frame.Body body) throws TException {
+    private static Bytes write(Call call, ThriftFrame.Body body) throws TException {
         TMemoryBuffer frame =
-                Frame.write(
+                ThriftFrame.write(
                         call.encoding,
                         new TMessage(CallCodec.function(call.method), TMessageType.CALL, 1),
                         body);

@@ -16,7 +16,7 @@ import org.apache.thrift.transport.TMemoryInputTransport;
  * One Thrift message, in the compact or the binary protocol. Its first byte identifies the
  * protocol.
  */
-final class Frame {
+final class ThriftFrame {
 
     /** How a message is encoded. */
     enum Encoding {
@@ -38,7 +38,7 @@ final class Frame {
     private final TMessage message;
     private final Optional<String> namespace;
 
-    private Frame(Encoding encoding, TProtocol in, TMessage message) {
+    private ThriftFrame(Encoding encoding, TProtocol in, TMessage message) {
         this.encoding = encoding;
         this.in = in;
         int colon = message.name.lastIndexOf(TMultiplexedProtocol.SEPARATOR);
@@ -57,7 +57,7 @@ final class Frame {
      *
      * @throws TException if the bytes are not a Thrift message
      */
-    static Frame read(byte[] bytes) throws TException {
+    static ThriftFrame read(byte[] bytes) throws TException {
         TConfiguration bounds =
                 new TConfiguration(bytes.length, bytes.length, StructCodec.DEPTH_MAX);
         TMemoryInputTransport input = new TMemoryInputTransport(bounds, bytes);
@@ -66,7 +66,7 @@ final class Frame {
                 encoding == Encoding.COMPACT
                         ? new TCompactProtocol(input, bytes.length, bytes.length)
                         : new TBinaryProtocol(input, bytes.length, bytes.length, true, true);
-        return new Frame(encoding, in, in.readMessageBegin());
+        return new ThriftFrame(encoding, in, in.readMessageBegin());
     }
 
     private static Encoding encoding(byte[] bytes) throws TException {
