@@ -3,7 +3,7 @@ package io.quorate.kv.etcd;
 import io.quorate.kv.etcd.json.JsonGateway;
 import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.etcd.store.EtcdStore;
-import io.quorate.kv.etcd.store.Spool;
+import io.quorate.kv.etcd.store.ReplySpool;
 import io.quorate.kv.etcd.store.StoreLoops;
 import io.quorate.kv.etcd.store.StoreSettings;
 import io.quorate.kv.grpc.GrpcFrontEnd;
@@ -25,7 +25,7 @@ final class EtcdFrontEnd extends StoreFrontEnd implements SharedFrontEnd {
 
     private final FrontEndContext context;
     private final StoreLoops loops;
-    private final Spool spool;
+    private final ReplySpool spool;
     private final EtcdServices services;
     private final Namespaces namespaces;
     private final GrpcFrontEnd server;
@@ -39,7 +39,7 @@ final class EtcdFrontEnd extends StoreFrontEnd implements SharedFrontEnd {
         super(node, store, settings);
         this.context = context;
         this.loops = loops;
-        this.spool = Spool.in(node::scratchFolder, settings.spoolBytesMax());
+        this.spool = ReplySpool.in(node::scratchFolder, settings.spoolBytesMax());
         this.services =
                 new EtcdServices(node, store, spool, settings.version(), context.tls().isPresent());
         this.namespaces = new Namespaces(services, context.budget(), spool, node);

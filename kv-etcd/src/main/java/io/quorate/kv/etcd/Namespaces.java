@@ -1,13 +1,13 @@
 package io.quorate.kv.etcd;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.etcd.relay.Relay;
+import io.quorate.kv.etcd.relay.CallRelay;
 import io.quorate.kv.etcd.service.Call;
 import io.quorate.kv.etcd.service.Destination;
 import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.ReplySpace;
-import io.quorate.kv.etcd.store.Spool;
+import io.quorate.kv.etcd.store.ReplySpool;
 import io.quorate.kv.etcd.v3.AuthenticateRequest;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.KvCaller;
@@ -32,26 +32,26 @@ final class Namespaces {
     private final EtcdServices ofDefault;
     private final AccessControl usersOfDefault;
     private final ClientBudget budget;
-    private final Spool spool;
+    private final ReplySpool spool;
     private final Optional<NamespaceRouter> router;
-    private final Relay relay;
+    private final CallRelay relay;
     private final Map<String, ServedNamespace> served = new ConcurrentHashMap<>();
     private volatile boolean isStopping;
 
-    Namespaces(EtcdServices ofDefault, ClientBudget budget, Spool spool, KvNode node) {
+    Namespaces(EtcdServices ofDefault, ClientBudget budget, ReplySpool spool, KvNode node) {
         this.usersOfDefault = AccessControl.of(node);
         this.ofDefault = ofDefault;
         this.budget = budget;
         this.spool = spool;
         this.router = NamespaceRouter.of(node);
-        this.relay = new Relay(ofDefault);
+        this.relay = new CallRelay(ofDefault);
     }
 
     EtcdServices ofDefault() {
         return ofDefault;
     }
 
-    Relay relay() {
+    CallRelay relay() {
         return relay;
     }
 

@@ -39,24 +39,24 @@ class EtcdWorldsTest {
                             .was("if (openEvents > 0) {")
                             .is("if (openEvents >= 0) {"),
                     in(
-                                    "program/Operations",
+                                    "program/KeyOperations",
                                     "a nested transaction is checked after its first write")
                             .was("check(nested.next());")
                             .is("")
                             .soakOnly(),
-                    in("program/Operations", "readers see the steps of a long deletion")
+                    in("program/KeyOperations", "readers see the steps of a long deletion")
                             .was("head.deletion.isPresent() ? head.present() : head.next()")
                             .is("head.next()")
                             .soakOnly(),
-                    in("program/Operations", "a put leaves its key with the old lease")
+                    in("program/KeyOperations", "a put leaves its key with the old lease")
                             .was("leases.move(key, previousLease, lease);")
                             .is("leases.move(key, 0, lease);")
                             .soakOnly(),
-                    in("program/History", "an old read goes back only one version")
+                    in("program/KeyHistory", "an old read goes back only one version")
                             .was("while (former.isPresent()")
                             .is("if (former.isPresent()")
                             .soakOnly(),
-                    in("program/History", "a sweep deletes a key that was created again")
+                    in("program/KeyHistory", "a sweep deletes a key that was created again")
                             .was("KeyRow.decode(row).place().equals(place)")
                             .is("true")
                             .soakOnly(),

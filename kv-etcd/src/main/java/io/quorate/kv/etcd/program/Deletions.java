@@ -19,11 +19,11 @@ final class Deletions {
     private record Doomed(Bytes key, Optional<KeyRow> row) {}
 
     private final Head head;
-    private final History history;
+    private final KeyHistory history;
     private final LeaseTable leases;
     private final Allowance allowance;
 
-    Deletions(Head head, History history, LeaseTable leases, Allowance allowance) {
+    Deletions(Head head, KeyHistory history, LeaseTable leases, Allowance allowance) {
         this.head = head;
         this.history = history;
         this.leases = leases;
@@ -83,7 +83,7 @@ final class Deletions {
             Head.Deletion deletion, BooleanSupplier mayContinue) {
         int groupRows = allowance.groupRows();
         List<Doomed> group = new ArrayList<>();
-        History.Visitor collector =
+        KeyHistory.Visitor collector =
                 (key, row) -> group.add(new Doomed(key, row)) && group.size() <= groupRows;
         if (deletion.lease() == 0) {
             history.visit(deletion.rest(), head.next(), collector);

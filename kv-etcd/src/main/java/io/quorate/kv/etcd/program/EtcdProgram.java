@@ -96,7 +96,7 @@ public final class EtcdProgram implements BatchProgram {
         if (!writes && requests.stream().anyMatch(Request::comparesRanges)) {
             context.work().allow(Work.CALL_STEPS_MAX);
         }
-        return new Run(context, allowance, version).serve(requests, writes);
+        return new EtcdRun(context, allowance, version).serve(requests, writes);
     }
 
     /** A query stores nothing, so it may be restricted before the first call of version 2. */
@@ -131,7 +131,7 @@ public final class EtcdProgram implements BatchProgram {
         }
         run(context, arguments);
         for (int step = 1;
-                !new Run(context, Allowance.ofCall(scale), version).resumeDeletion();
+                !new EtcdRun(context, Allowance.ofCall(scale), version).resumeDeletion();
                 step++) {
             if (step == TRIED_STEPS_MAX) {
                 return Growth.ADDS;
@@ -181,6 +181,6 @@ public final class EtcdProgram implements BatchProgram {
 
     @Override
     public void wake(ProgramContext context) {
-        new Run(context, Allowance.ofCall(scale), version).wake();
+        new EtcdRun(context, Allowance.ofCall(scale), version).wake();
     }
 }

@@ -18,7 +18,7 @@ final class Imports {
 
     private final ProgramContext context;
     private final Head head;
-    private final History history;
+    private final KeyHistory history;
     private final LeaseTable table;
     private final Leases leases;
     private final Runnable clearLeases;
@@ -26,7 +26,7 @@ final class Imports {
     Imports(
             ProgramContext context,
             Head head,
-            History history,
+            KeyHistory history,
             LeaseTable table,
             Leases leases,
             Runnable clearLeases) {

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  * Performs one part of the range read that a {@link Selection} describes: it reads keys from the
  * start of the range, as many as the work limit of one program run permits.
  */
-final class RangeScan implements History.Visitor {
+final class RangeScan implements KeyHistory.Visitor {
 
     private static final int LARGE_VALUE_BYTES = 4 << 20;
 
-    private final History history;
+    private final KeyHistory history;
     private final Allowance allowance;
     private final Selection selection;
     private final boolean endsBeforeLargeValue;
@@ -33,7 +33,7 @@ final class RangeScan implements History.Visitor {
     private Optional<Bytes> next = Optional.empty();
 
     RangeScan(
-            History history,
+            KeyHistory history,
             Allowance allowance,
             Selection selection,
             boolean endsBeforeLargeValue) {

@@ -18,14 +18,14 @@ public final class StoreReader {
 
     private final Head head;
     private final Allowance allowance = Allowance.ofQuery(SCALE);
-    private final History history;
+    private final KeyHistory history;
     private final LeaseTable table;
 
     /** Prepares to read one page. */
     public StoreReader(ProgramContext context) {
         PlainTable meta = context.plainTable("meta");
         this.head = new Head(meta, context.restoredVersion());
-        this.history = new History(context, head, allowance);
+        this.history = new KeyHistory(context, head, allowance);
         this.table = new LeaseTable(meta, head, allowance);
     }
 

@@ -20,11 +20,11 @@ final class Sweeper {
     private record Swept(Place place, EventRow event) {}
 
     private final Head head;
-    private final History history;
+    private final KeyHistory history;
     private final Allowance allowance;
     private final long nowMillis;
 
-    Sweeper(Head head, History history, Allowance allowance, long nowMillis) {
+    Sweeper(Head head, KeyHistory history, Allowance allowance, long nowMillis) {
         this.head = head;
         this.history = history;
         this.allowance = allowance;

@@ -24,7 +24,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A call that another node has relayed to this node's replica. */
-final class AcceptedCall extends TunnelEnd implements Call {
+final class AcceptedCall extends CallEnd implements Call {
 
     /** The call is ready for more replies while fewer bytes than this wait for the tunnel. */
     private static final int UNSENT_BYTES_MAX = 16 << 10;
@@ -42,7 +42,7 @@ final class AcceptedCall extends TunnelEnd implements Call {
     private boolean isReadingSpool;
 
     /** Follows the replies of the outbox, and ends the call. */
-    private @Nullable Frame last;
+    private @Nullable CallFrame last;
 
     AcceptedCall(
             Tunnel tunnel,
@@ -58,7 +58,7 @@ final class AcceptedCall extends TunnelEnd implements Call {
     }
 
     @Override
-    void onFrame(Frame frame) throws IOException {
+    void onFrame(CallFrame frame) throws IOException {
         switch (frame.kind()) {
             case OPEN -> open(frame);
             case GET ->
@@ -67,15 +67,16 @@ final class AcceptedCall extends TunnelEnd implements Call {
                                     (page, failure) ->
                                             finish(
                                                     failure == null
-                                                            ? Frame.of(page)
-                                                            : Frame.of(EtcdException.of(failure))));
+                                                            ? CallFrame.of(page)
+                                                            : CallFrame.of(
+                                                                    EtcdException.of(failure))));
             case REQUEST -> onRequest(frame);
             case LAST_REQUEST -> listener.onLastRequest();
             default -> throw frame.unexpected();
         }
     }
 
-    private void open(Frame frame) {
+    private void open(CallFrame frame) {
         requiresLeader = frame.flag();
         if (frame.number() > 0) {
             deadlineNanos =
@@ -95,7 +96,7 @@ final class AcceptedCall extends TunnelEnd implements Call {
         }
     }
 
-    private void onRequest(Frame frame) throws IOException {
+    private void onRequest(CallFrame frame) throws IOException {
         if (method == null) {
             throw frame.unexpected();
         }
@@ -126,7 +127,7 @@ final class AcceptedCall extends TunnelEnd implements Call {
     }
 
     private void refuse(EtcdException error) {
-        transmit(Frame.of(error));
+        transmit(CallFrame.of(error));
         end();
     }
 
@@ -169,7 +170,7 @@ final class AcceptedCall extends TunnelEnd implements Call {
 
     @Override
     public void request(int count) {
-        later(() -> transmit(Frame.of(Frame.Kind.CREDIT, count)));
+        later(() -> transmit(CallFrame.of(CallFrame.Kind.CREDIT, count)));
     }
 
     @Override
@@ -211,15 +212,15 @@ final class AcceptedCall extends TunnelEnd implements Call {
 
     @Override
     public void complete() {
-        finish(Frame.of(Frame.Kind.END, 0));
+        finish(CallFrame.of(CallFrame.Kind.END, 0));
     }
 
     @Override
     public void fail(EtcdException error) {
-        finish(Frame.of(error));
+        finish(CallFrame.of(error));
     }
 
-    private void finish(Frame frame) {
+    private void finish(CallFrame frame) {
         later(
                 () -> {
                     last = frame;
@@ -260,7 +261,7 @@ final class AcceptedCall extends TunnelEnd implements Call {
     }
 
     private void sendFromHeap(OutgoingReply reply) {
-        Frame piece = reply.nextOfMessage();
+        CallFrame piece = reply.nextOfMessage();
         transmit(piece);
         if (piece.flag()) {
             long weight = weight(outbox.remove());

@@ -47,28 +47,31 @@ final class OutgoingReply {
     }
 
     /** The next frame of the lists. Only on the spool's thread. */
-    Frame nextOfLists() {
+    CallFrame nextOfLists() {
         if (items == null) {
             Optional<SpooledList> list = lists.remove();
             items = list.map(SpooledList::bytes).orElse(null);
-            return Frame.of(Frame.Kind.LIST, list.map(SpooledList::field).orElse(0));
+            return CallFrame.of(CallFrame.Kind.LIST, list.map(SpooledList::field).orElse(0));
         }
         try {
-            byte[] piece = items.readNBytes(Frame.PIECE_BYTES);
-            if (piece.length < Frame.PIECE_BYTES) {
+            byte[] piece = items.readNBytes(CallFrame.PIECE_BYTES);
+            if (piece.length < CallFrame.PIECE_BYTES) {
                 items = null;
             }
-            return Frame.of(Frame.Kind.ITEMS, Bytes.wrap(piece));
+            return CallFrame.of(CallFrame.Kind.ITEMS, Bytes.wrap(piece));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** The next frame of the message. The last has its flag set. */
-    Frame nextOfMessage() {
+    CallFrame nextOfMessage() {
         int begin = sentBytes;
-        sentBytes = begin + Math.min(Frame.PIECE_BYTES, message.size() - begin);
-        return new Frame(
-                Frame.Kind.REPLY, sentBytes == message.size(), 0, message.slice(begin, sentBytes));
+        sentBytes = begin + Math.min(CallFrame.PIECE_BYTES, message.size() - begin);
+        return new CallFrame(
+                CallFrame.Kind.REPLY,
+                sentBytes == message.size(),
+                0,
+                message.slice(begin, sentBytes));
     }
 }

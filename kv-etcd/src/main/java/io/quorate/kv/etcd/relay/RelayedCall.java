@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * replica asks for one, and the tunnel has room. A reply is collected whole, with its long lists in
  * this node's spool, and the next is taken when the client has read it.
  */
-final class RelayedCall extends TunnelEnd {
+final class RelayedCall extends CallEnd {
 
     private final EtcdMethod method;
     private final Message replyType;
@@ -75,8 +75,11 @@ final class RelayedCall extends TunnelEnd {
         long millis = call.timeLeft().map(time -> Math.max(1, time.toMillis())).orElse(0L);
         start();
         transmit(
-                new Frame(
-                        Frame.Kind.OPEN, call.requiresLeader(), millis, Bytes.utf8(method.name())));
+                new CallFrame(
+                        CallFrame.Kind.OPEN,
+                        call.requiresLeader(),
+                        millis,
+                        Bytes.utf8(method.name())));
         return new Client();
     }
 
@@ -88,7 +91,7 @@ final class RelayedCall extends TunnelEnd {
 
         @Override
         public void onLastRequest() {
-            later(() -> transmit(Frame.of(Frame.Kind.LAST_REQUEST, 0)));
+            later(() -> transmit(CallFrame.of(CallFrame.Kind.LAST_REQUEST, 0)));
         }
 
         @Override
@@ -106,7 +109,7 @@ final class RelayedCall extends TunnelEnd {
         mayWrite =
                 !(request instanceof RangeRequest
                         || (request instanceof TxnRequest txn && EtcdStore.isReadOnly(txn)));
-        transmit(Frame.of(Frame.Kind.REQUEST, Bytes.wrap(request.toByteArray())));
+        transmit(CallFrame.of(CallFrame.Kind.REQUEST, Bytes.wrap(request.toByteArray())));
         awaitsRequest = false;
         onRoom();
     }
@@ -126,7 +129,7 @@ final class RelayedCall extends TunnelEnd {
     }
 
     @Override
-    void onFrame(Frame frame) throws IOException {
+    void onFrame(CallFrame frame) throws IOException {
         switch (frame.kind()) {
             case CREDIT -> {
                 credits += frame.number();
@@ -144,7 +147,7 @@ final class RelayedCall extends TunnelEnd {
         }
     }
 
-    private void addItems(Frame frame) {
+    private void addItems(CallFrame frame) {
         SpooledList open = list;
         if (open == null || spooled == null) {
             throw frame.unexpected();
@@ -172,7 +175,7 @@ final class RelayedCall extends TunnelEnd {
         }
     }
 
-    private void addPiece(Frame frame) throws IOException {
+    private void addPiece(CallFrame frame) throws IOException {
         int heldBytes = pieces.size();
         pieces = pieces.concat(UnsafeByteOperations.unsafeWrap(frame.body().asByteBuffer()));
         memory.markProgress();

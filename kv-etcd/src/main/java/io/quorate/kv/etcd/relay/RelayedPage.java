@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /** A page that a replica at another node serves. */
-final class RelayedPage extends TunnelEnd {
+final class RelayedPage extends CallEnd {
 
     private final String uri;
     private final CompletableFuture<Page> page = new CompletableFuture<>();
@@ -23,12 +23,12 @@ final class RelayedPage extends TunnelEnd {
 
     CompletionStage<Page> get() {
         start();
-        transmit(Frame.of(Frame.Kind.GET, Bytes.utf8(uri)));
+        transmit(CallFrame.of(CallFrame.Kind.GET, Bytes.utf8(uri)));
         return page;
     }
 
     @Override
-    void onFrame(Frame frame) {
+    void onFrame(CallFrame frame) {
         switch (frame.kind()) {
             case PAGE -> page.complete(frame.page());
             case FAIL -> page.completeExceptionally(frame.error());

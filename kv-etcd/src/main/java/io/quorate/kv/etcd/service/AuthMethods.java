@@ -71,7 +71,7 @@ final class AuthMethods {
         this.control = access.control();
     }
 
-    void addTo(MethodTable table) {
+    void addTo(ApiMethods table) {
         table.add(
                         "Auth/Authenticate",
                         AuthenticateRequest.getDefaultInstance(),
@@ -96,7 +96,7 @@ final class AuthMethods {
         addRoles(table);
     }
 
-    private void addUsers(MethodTable table) {
+    private void addUsers(ApiMethods table) {
         changes(
                 table.add("Auth/UserAdd", AuthUserAddRequest.getDefaultInstance(), "auth/user/add"),
                 UserEdits::add,
@@ -151,7 +151,7 @@ final class AuthMethods {
                                                 .toList()));
     }
 
-    private void addRoles(MethodTable table) {
+    private void addRoles(ApiMethods table) {
         changes(
                 table.add("Auth/RoleAdd", AuthRoleAddRequest.getDefaultInstance(), "auth/role/add"),
                 RoleEdits::add,
@@ -210,7 +210,7 @@ final class AuthMethods {
 
     /** The rule is for users without the role admin. */
     private <Q extends Message> void reads(
-            MethodTable.Row<Q> row, Rule<Q> rule, BiFunction<UserTable, Q, Message.Builder> read) {
+            ApiMethods.Row<Q> row, Rule<Q> rule, BiFunction<UserTable, Q, Message.Builder> read) {
         row.serves(
                 Rule.roleOr(KvRole.ADMIN, rule),
                 Route.USERS,
@@ -221,7 +221,7 @@ final class AuthMethods {
     }
 
     private <Q extends Message> void changes(
-            MethodTable.Row<Q> row, BiConsumer<UserEditor, Q> edit, Message reply) {
+            ApiMethods.Row<Q> row, BiConsumer<UserEditor, Q> edit, Message reply) {
         row.serves(
                 Rule.role(KvRole.ADMIN),
                 Route.USERS,

@@ -77,7 +77,7 @@ public final class EtcdServices implements Destination {
         this.longCalls = new LongCalls(access);
         RequestMeter meter = RequestMeter.of(node);
 
-        MethodTable table = new MethodTable(node, meter, access, spool);
+        ApiMethods table = new ApiMethods(node, meter, access, spool);
         addKeys(table, new HealthRead(node, store));
         addLeases(table);
         addLocks(table, new Locks(store));
@@ -108,7 +108,7 @@ public final class EtcdServices implements Destination {
         meter.setCulpritFinder(Culprits::find);
     }
 
-    private void addKeys(MethodTable table, HealthRead reads) {
+    private void addKeys(ApiMethods table, HealthRead reads) {
         table.add("KV/Range", RangeRequest.getDefaultInstance(), "kv/range")
                 .lists(
                         Rule.roleOr(KvRole.READ, HealthRead::lack),
@@ -142,7 +142,7 @@ public final class EtcdServices implements Destination {
         return EtcdStore.isSerializable(txn) ? Route.STALE_READ : Route.READ;
     }
 
-    private void addLeases(MethodTable table) {
+    private void addLeases(ApiMethods table) {
         table.add("Lease/LeaseGrant", LeaseGrantRequest.getDefaultInstance(), "lease/grant")
                 .serves(KeyRules::writeSome, Route.WRITE, store::leaseGrant);
         table.add(
@@ -170,7 +170,7 @@ public final class EtcdServices implements Destination {
                 .lists(KeyRules::useSome, request -> Route.READ, store::leaseLeases);
     }
 
-    private void addLocks(MethodTable table, Locks locks) {
+    private void addLocks(ApiMethods table, Locks locks) {
         table.add("Lock/Lock", LockRequest.getDefaultInstance(), "lock/lock")
                 .waits(
                         (call, guard) ->
@@ -187,7 +187,7 @@ public final class EtcdServices implements Destination {
                         locks::unlock);
     }
 
-    private void addElections(MethodTable table, Elections elections) {
+    private void addElections(ApiMethods table, Elections elections) {
         table.add("Election/Campaign", CampaignRequest.getDefaultInstance(), "election/campaign")
                 .waits(
                         (call, guard) ->

@@ -2,8 +2,8 @@ package io.quorate.kv.etcd.service;
 
 import com.google.protobuf.Message;
 import io.quorate.kv.etcd.store.EtcdException;
-import io.quorate.kv.etcd.store.Failures;
 import io.quorate.kv.etcd.store.SpooledReply;
+import io.quorate.kv.etcd.store.UnexpectedFailures;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -119,7 +119,7 @@ abstract class LongCall implements CallListener {
             step.cancel(false);
         }
         step.whenComplete(
-                Failures.reporting(
+                UnexpectedFailures.reporting(
                         (value, failure) -> {
                             if (failure == null) {
                                 next.accept(value);

@@ -52,7 +52,7 @@ final class NodeMethods {
         this.scheme = tls ? "https://" : "http://";
     }
 
-    void addTo(MethodTable table) {
+    void addTo(ApiMethods table) {
         table.add(
                         "Cluster/MemberList",
                         MemberListRequest.getDefaultInstance(),

@@ -2,8 +2,8 @@ package io.quorate.kv.etcd.service;
 
 import com.google.protobuf.Message;
 import io.quorate.kv.etcd.store.EtcdException;
-import io.quorate.kv.etcd.store.Failures;
 import io.quorate.kv.etcd.store.SpooledReply;
+import io.quorate.kv.etcd.store.UnexpectedFailures;
 import io.quorate.kv.etcd.v3.AuthenticateRequest;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.NamespacePrefix;
@@ -55,7 +55,7 @@ final class UnaryCall<Q extends Message> implements CallListener {
                         ? serve(request)
                         : serveAfterCatchingUp(request, route);
         result.whenComplete(
-                Failures.reporting(
+                UnexpectedFailures.reporting(
                         (reply, failure) -> {
                             if (failure == null) {
                                 reply(reply, route);

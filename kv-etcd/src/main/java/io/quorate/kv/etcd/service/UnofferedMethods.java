@@ -7,13 +7,13 @@ import java.util.concurrent.CompletableFuture;
 /** The methods that answer UNIMPLEMENTED. Each error names the Quorate command to use instead. */
 final class UnofferedMethods {
 
-    private final MethodTable table;
+    private final ApiMethods table;
 
-    private UnofferedMethods(MethodTable table) {
+    private UnofferedMethods(ApiMethods table) {
         this.table = table;
     }
 
-    static void addTo(MethodTable table) {
+    static void addTo(ApiMethods table) {
         new UnofferedMethods(table).addMembersAndMaintenance();
     }
 

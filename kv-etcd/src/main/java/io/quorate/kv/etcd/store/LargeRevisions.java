@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the watchers for which a {@link Round} has too many events: one after the other, each with
- * a read of its own, whose responses wait in the {@link Spool}. Used only on the watch loop.
+ * a read of its own, whose responses wait in the {@link ReplySpool}. Used only on the watch loop.
  */
 final class LargeRevisions {
     private final CallLoop loop;
@@ -78,7 +78,8 @@ final class LargeRevisions {
                     .thenComposeAsync(page -> add(page.changes()).thenApply(added -> page), loop)
                     .thenAcceptAsync(this::goOnAfter, loop)
                     .whenCompleteAsync(
-                            Failures.reporting((nothing, failure) -> cancelOn(failure)), loop);
+                            UnexpectedFailures.reporting((nothing, failure) -> cancelOn(failure)),
+                            loop);
         }
 
         private void goOnAfter(Result.Events page) {

@@ -29,7 +29,7 @@ final class LoopThread extends ScheduledThreadPoolExecutor {
                 done.get();
             }
         } catch (ExecutionException e) {
-            Failures.report(Objects.requireNonNullElse(e.getCause(), e));
+            UnexpectedFailures.report(Objects.requireNonNullElse(e.getCause(), e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

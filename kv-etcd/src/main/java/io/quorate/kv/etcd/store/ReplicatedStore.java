@@ -53,7 +53,7 @@ final class ReplicatedStore implements EtcdStore {
     private final Routes routes;
     private final KvCalls keys;
     private final LeaseCalls leases;
-    private final Watches watches;
+    private final WatchCalls watches;
     private final Retention retention;
     private final Runnable stopListening;
     private final AtomicBoolean isWarm = new AtomicBoolean();
@@ -98,7 +98,7 @@ final class ReplicatedStore implements EtcdStore {
                         settings.txnOperationsMax());
         this.leases = new LeaseCalls(routes, revisions, buffers);
         this.watches =
-                new Watches(
+                new WatchCalls(
                         loops.watches(), routes, revisions, buffers, settings.progressInterval());
         this.retention = new Retention(settings);
         revisions.observe(node.status(), namespace);

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects one list of a reply: on the heap, or in the {@link Spool} once the heap is too small for
- * it.
+ * Collects one list of a reply: on the heap, or in the {@link ReplySpool} once the heap is too
+ * small for it.
  *
  * @param <T> a message, or {@link ByteString}
  */

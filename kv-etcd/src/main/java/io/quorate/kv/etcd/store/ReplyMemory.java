@@ -6,8 +6,8 @@ import java.util.function.Function;
 
 /**
  * Decides whether the items of a reply that is being built stay on the heap or go to the {@link
- * Spool}, and counts those on the heap against the node's memory for clients. Used by one thread at
- * a time.
+ * ReplySpool}, and counts those on the heap against the node's memory for clients. Used by one
+ * thread at a time.
  */
 final class ReplyMemory {
     /** A reply of this size stays on the heap even if memory is short. */

@@ -1,6 +1,6 @@
 package io.quorate.kv.etcd.store;
 
-/** The {@link Spool}, as the clients of one namespace may use it. */
+/** The {@link ReplySpool}, as the clients of one namespace may use it. */
 @FunctionalInterface
 public interface ReplySpace {
     /** Begins a reply, which the caller must close. */

@@ -268,7 +268,8 @@ final class RequestBatcher {
         destination
                 .call(batch)
                 .whenComplete(
-                        Failures.reporting((reply, failure) -> finish(batch, reply, failure)));
+                        UnexpectedFailures.reporting(
+                                (reply, failure) -> finish(batch, reply, failure)));
         return true;
     }
 

@@ -28,7 +28,7 @@ final class ServedStream {
                     + EtcdException.permissionDenied().getMessage();
 
     private final WatchSink sink;
-    private final Outbox outbox;
+    private final WatchOutbox outbox;
     private final WatchFeed feed;
     private final WatchMemory memory;
     private final Revisions revisions;
@@ -54,7 +54,7 @@ final class ServedStream {
 
     ServedStream(WatchSink sink, WatchFeed feed, WatchMemory memory, Revisions revisions) {
         this.sink = sink;
-        this.outbox = new Outbox(sink, memory);
+        this.outbox = new WatchOutbox(sink, memory);
         this.feed = feed;
         this.memory = memory;
         this.revisions = revisions;

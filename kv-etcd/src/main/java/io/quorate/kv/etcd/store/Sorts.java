@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 
 /**
  * Sorts the entries of reads that are not in the order of their keys. What does not fit on the heap
- * goes to the {@link Spool} in sorted runs, which are then merged.
+ * goes to the {@link ReplySpool} in sorted runs, which are then merged.
  */
 final class Sorts {
     /** A merge lets other tasks run after this many bytes of heap. */

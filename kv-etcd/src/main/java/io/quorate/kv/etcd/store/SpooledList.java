@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The items of one field of a message, in the {@link Spool}, as protobuf encodes them. They are
- * written first, and then read. Thread-safe; no read succeeds after {@link #close}, when the blocks
- * may belong to another client.
+ * The items of one field of a message, in the {@link ReplySpool}, as protobuf encodes them. They
+ * are written first, and then read. Thread-safe; no read succeeds after {@link #close}, when the
+ * blocks may belong to another client.
  */
 public final class SpooledList {
     static final int READ_BYTES = 16 << 10;
 
-    private final Spool spool;
+    private final ReplySpool spool;
     private final BufferLimit.Share share;
     private final int field;
     private int[] blocks = new int[1];
@@ -30,7 +30,7 @@ public final class SpooledList {
     private volatile long size;
     private volatile boolean isClosed;
 
-    SpooledList(Spool spool, BufferLimit.Share share, int field) {
+    SpooledList(ReplySpool spool, BufferLimit.Share share, int field) {
         this.spool = spool;
         this.share = share;
         this.field = field;
@@ -55,7 +55,8 @@ public final class SpooledList {
 
     /** Appends items, or throws an {@link EtcdException}. */
     void add(List<?> items) {
-        CodedOutputStream out = CodedOutputStream.newInstance(new Appender(), Spool.BLOCK_BYTES);
+        CodedOutputStream out =
+                CodedOutputStream.newInstance(new Appender(), ReplySpool.BLOCK_BYTES);
         try {
             for (Object item : items) {
                 if (item instanceof MessageLite message) {
@@ -91,8 +92,8 @@ public final class SpooledList {
 
     private synchronized int append(byte[] bytes, int offset, int length) throws IOException {
         requireOpen();
-        if (size == (long) blockCount * Spool.BLOCK_BYTES) {
-            if (!share.tryAdd(Spool.BLOCK_BYTES)) {
+        if (size == (long) blockCount * ReplySpool.BLOCK_BYTES) {
+            if (!share.tryAdd(ReplySpool.BLOCK_BYTES)) {
                 throw new IOException("they would exceed etcd.spool_bytes_max");
             }
             int block = spool.allocate();
@@ -124,13 +125,13 @@ public final class SpooledList {
 
     /** As much of an array as fits into the block that has the byte {@code index} of this list. */
     private static ByteBuffer within(long index, byte[] bytes, int offset, int length) {
-        int room = Spool.BLOCK_BYTES - (int) (index % Spool.BLOCK_BYTES);
+        int room = ReplySpool.BLOCK_BYTES - (int) (index % ReplySpool.BLOCK_BYTES);
         return ByteBuffer.wrap(bytes, offset, Math.min(length, room));
     }
 
     private long positionOf(long index) {
-        long block = blocks[(int) (index / Spool.BLOCK_BYTES)];
-        return block * Spool.BLOCK_BYTES + index % Spool.BLOCK_BYTES;
+        long block = blocks[(int) (index / ReplySpool.BLOCK_BYTES)];
+        return block * ReplySpool.BLOCK_BYTES + index % ReplySpool.BLOCK_BYTES;
     }
 
     /** Reads the encoded items. */
@@ -180,7 +181,7 @@ public final class SpooledList {
     }
 
     private synchronized void freeBlocks() {
-        share.add(-(long) blockCount * Spool.BLOCK_BYTES);
+        share.add(-(long) blockCount * ReplySpool.BLOCK_BYTES);
         while (blockCount > 0) {
             spool.free(blocks[--blockCount]);
         }

@@ -24,7 +24,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lists of one reply that are in the {@link Spool}. In place of such a list, the reply's
+ * The lists of one reply that are in the {@link ReplySpool}. In place of such a list, the reply's
  * message has a mark. So unless this {@link #isEmpty}, the message must be sent through {@link
  * #encode} or {@link #split}. Thread-safe.
  */
@@ -50,13 +50,13 @@ public final class SpooledReply implements AutoCloseable {
     /** A whole message as protobuf encodes it. */
     public record Encoded(InputStream bytes, long size) {}
 
-    private final @Nullable Spool spool;
+    private final @Nullable ReplySpool spool;
     private final @Nullable BufferLimit limit;
     private final List<SpooledList> lists = new ArrayList<>(0);
     private BufferLimit.@Nullable Share share;
     private boolean isClosed;
 
-    SpooledReply(@Nullable Spool spool, @Nullable BufferLimit limit) {
+    SpooledReply(@Nullable ReplySpool spool, @Nullable BufferLimit limit) {
         this.spool = spool;
         this.limit = limit;
     }
@@ -72,7 +72,7 @@ public final class SpooledReply implements AutoCloseable {
 
     /** Begins a list for the field with this number. Not for {@link #NONE}. */
     public synchronized SpooledList newList(int field) {
-        Spool file = Objects.requireNonNull(spool);
+        ReplySpool file = Objects.requireNonNull(spool);
         if (isClosed) {
             throw EtcdException.timedOut();
         }

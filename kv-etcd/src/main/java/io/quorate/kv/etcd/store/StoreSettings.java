@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param historyAge how long old revisions are kept; zero turns off compaction by age
  * @param historyRevisions how many revisions are kept; 0 turns off compaction by count
- * @param spoolBytesMax the size of the {@link Spool}
+ * @param spoolBytesMax the size of the {@link ReplySpool}
  * @param version the version of etcd that the node reports
  */
 public record StoreSettings(

@@ -211,7 +211,7 @@ final class WatchFeed {
         routes.readForWatches(round.request())
                 .thenApply(result -> accept(round, result))
                 .whenComplete(
-                        Failures.reporting(
+                        UnexpectedFailures.reporting(
                                 (outcome, failure) ->
                                         loop.execute(
                                                 () -> {

@@ -9,10 +9,10 @@
  *       transactions, and {@code KvResponses} and {@code Errors} answer.
  *   <li>The way to the program: {@code Routes}, {@code RequestBatcher}.
  *   <li>Reads in several parts: {@code LongReads}, {@code RangeCounts}, {@code Sorts}.
- *   <li>Large replies: {@code ReplyMemory} decides which go to the {@link Spool}.
+ *   <li>Large replies: {@code ReplyMemory} decides which go to the {@link ReplySpool}.
  *   <li>Watches: {@code ServedStream} creates and cancels each {@code Watcher}. {@code
  *       AppliedEvents} takes events from the applying thread, and {@code WatchFeed} delivers them,
- *       a {@code Round} at a time, to each stream's {@code Outbox}, which checks the client's
+ *       a {@code Round} at a time, to each stream's {@code WatchOutbox}, which checks the client's
  *       rights.
  *   <li>Compaction: {@code Retention} schedules it by age or by count.
  *   <li>The whole store: {@link StoreImport}, {@link StoreHash}, {@link StoreCounts}.

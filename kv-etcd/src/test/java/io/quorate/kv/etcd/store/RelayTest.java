@@ -9,7 +9,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.quorate.api.Bytes;
-import io.quorate.kv.etcd.relay.Relay;
+import io.quorate.kv.etcd.relay.CallRelay;
 import io.quorate.kv.etcd.service.Call;
 import io.quorate.kv.etcd.service.CallListener;
 import io.quorate.kv.etcd.service.Destination;
@@ -63,16 +63,16 @@ class RelayTest implements NamespaceRouter {
     private final BufferLimit buffers = new BufferLimit(4 << 20, () -> 0);
     private final List<Long> returned = new ArrayList<>();
     private ServedNode replica;
-    private Relay relay;
-    private Spool spool;
+    private CallRelay relay;
+    private ReplySpool spool;
     private FakeTunnel tunnel;
     private boolean isReachable = true;
 
     @BeforeEach
     void start(@TempDir Path folder) {
         replica = new ServedNode(node, folder, 64 << 20);
-        spool = new Spool(() -> folder, 8 << 20, node, () -> {});
-        relay = new Relay(replica.services);
+        spool = new ReplySpool(() -> folder, 8 << 20, node, () -> {});
+        relay = new CallRelay(replica.services);
         relay.runOn(eventLoop::eventLoop);
     }
 

@@ -60,7 +60,7 @@ final class ServedNode implements KvNode, AccessControl.Source, RequestMeter.Sou
                 new EtcdServices(
                         this,
                         node.store,
-                        new Spool(() -> spoolFolder, spoolBytes, node, () -> {}),
+                        new ReplySpool(() -> spoolFolder, spoolBytes, node, () -> {}),
                         "3.5.24",
                         false);
         EtcdServices.describeKeys(this, node.store);

@@ -6,7 +6,7 @@ import static io.quorate.races.Schedules.explore;
 
 import io.quorate.kv.etcd.service.EtcdMethod;
 import io.quorate.kv.etcd.service.EtcdServices;
-import io.quorate.kv.etcd.store.Spool;
+import io.quorate.kv.etcd.store.ReplySpool;
 import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.etcd.store.StoreSettings;
 import io.quorate.kv.fake.RecordingCall;
@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.LongAdder;
 class ServedNamespaceRaceTest {
 
     private final Node node = new Node();
-    private final Spool spool = Spool.in(() -> null, 1 << 20);
+    private final ReplySpool spool = ReplySpool.in(() -> null, 1 << 20);
     private final FrontEndContext context =
             new FrontEndContext(
                     "127.0.0.1:0",

@@ -62,7 +62,7 @@ public final class GatewayClient {
     private final StringBuilder responses = new StringBuilder();
 
     private GatewayClient() {
-        Spool none = new Spool(() -> Path.of("unused"), 0, node, () -> {});
+        ReplySpool none = new ReplySpool(() -> Path.of("unused"), 0, node, () -> {});
         StoreSettings settings = StoreSettings.DEFAULT;
         EtcdServices services = new EtcdServices(node, node.store, none, settings.version(), false);
         ClientBudget budget = ClientBudget.of(FrontEndLimits.DEFAULT);

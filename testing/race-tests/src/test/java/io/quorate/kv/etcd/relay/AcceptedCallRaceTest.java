@@ -29,7 +29,7 @@ class AcceptedCallRaceTest {
     private static final Message REPLY =
             KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[16 << 10])).build();
 
-    @RaceTest(@Planted(in = TunnelEnd.class, right = "later(this::onRoom);", wrong = "onRoom();"))
+    @RaceTest(@Planted(in = CallEnd.class, right = "later(this::onRoom);", wrong = "onRoom();"))
     void theSenderLearnsThatItsRepliesHaveLeft() {
         explore(
                 100,
@@ -53,9 +53,9 @@ class AcceptedCallRaceTest {
                                     .items()
                                     .equals(
                                             List.of(
-                                                    Frame.Kind.REPLY,
-                                                    Frame.Kind.REPLY,
-                                                    Frame.Kind.END)),
+                                                    CallFrame.Kind.REPLY,
+                                                    CallFrame.Kind.REPLY,
+                                                    CallFrame.Kind.END)),
                             "the replies, then the end");
                 });
     }
@@ -104,7 +104,7 @@ class AcceptedCallRaceTest {
                             KvCaller.ofPeer(null, null),
                             this,
                             name -> Optional.of(method));
-            call.onMessage(Frame.of(Frame.Kind.OPEN, Bytes.EMPTY).encode());
+            call.onMessage(CallFrame.of(CallFrame.Kind.OPEN, Bytes.EMPTY).encode());
             loop.runAll();
         }
 

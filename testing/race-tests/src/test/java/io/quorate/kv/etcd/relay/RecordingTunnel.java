@@ -7,7 +7,7 @@ import io.quorate.kv.protocol.namespace.Tunnel;
 /** Records the kinds of the frames that are sent. A scenario calls the listener itself. */
 final class RecordingTunnel implements Tunnel {
 
-    final Transcript<Frame.Kind> sent = new Transcript<>();
+    final Transcript<CallFrame.Kind> sent = new Transcript<>();
     volatile boolean isReady;
     volatile boolean isReading = true;
 
@@ -16,7 +16,7 @@ final class RecordingTunnel implements Tunnel {
 
     @Override
     public void send(Bytes message) {
-        sent.add(Frame.decode(message).kind());
+        sent.add(CallFrame.decode(message).kind());
     }
 
     @Override

@@ -17,13 +17,13 @@ class TunnelEndRaceTest {
 
     /** Large enough to pause the tunnel. */
     private static final Bytes LARGE =
-            Frame.of(Frame.Kind.REQUEST, Bytes.wrap(new byte[33 << 10])).encode();
+            CallFrame.of(CallFrame.Kind.REQUEST, Bytes.wrap(new byte[33 << 10])).encode();
 
-    private static final Bytes LAST = Frame.of(Frame.Kind.LAST_REQUEST, 0).encode();
+    private static final Bytes LAST = CallFrame.of(CallFrame.Kind.LAST_REQUEST, 0).encode();
 
     @RaceTest(
             @Planted(
-                    in = TunnelEnd.class,
+                    in = CallEnd.class,
                     right =
                             "> WAITING_BYTES_MAX) { tunnel.setReading(false); } later(() -> { inbox.add(message); handleInbox(); });",
                     wrong =
@@ -44,7 +44,7 @@ class TunnelEndRaceTest {
 
     @RaceTest(
             @Planted(
-                    in = TunnelEnd.class,
+                    in = CallEnd.class,
                     right = "later(() -> { loss = failure; handleInbox(); });",
                     wrong = "loss = failure; later(this::handleInbox);"))
     void theLossFollowsAllFrames() {
@@ -64,7 +64,10 @@ class TunnelEndRaceTest {
                             world.end
                                     .frames
                                     .items()
-                                    .equals(List.of(Frame.Kind.REQUEST, Frame.Kind.LAST_REQUEST)),
+                                    .equals(
+                                            List.of(
+                                                    CallFrame.Kind.REQUEST,
+                                                    CallFrame.Kind.LAST_REQUEST)),
                             "the frames keep their order");
                     check(
                             world.end.frames.hasEnded() && world.tunnel.sent.hasEnded(),
@@ -79,15 +82,15 @@ class TunnelEndRaceTest {
         final RecordingEnd end = new RecordingEnd(tunnel, loop, buffers);
     }
 
-    private static final class RecordingEnd extends TunnelEnd {
-        final Transcript<Frame.Kind> frames = new Transcript<>();
+    private static final class RecordingEnd extends CallEnd {
+        final Transcript<CallFrame.Kind> frames = new Transcript<>();
 
         RecordingEnd(RecordingTunnel tunnel, TaskQueue loop, BufferLimit buffers) {
             super(tunnel, loop, buffers);
         }
 
         @Override
-        void onFrame(Frame frame) {
+        void onFrame(CallFrame frame) {
             frames.add(frame.kind());
         }
 

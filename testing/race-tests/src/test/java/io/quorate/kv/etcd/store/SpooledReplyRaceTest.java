@@ -43,12 +43,16 @@ class SpooledReplyRaceTest {
                 });
     }
 
-    @RaceTest(@Planted(in = Spool.class, right = "synchronized void close(", wrong = "void close("))
+    @RaceTest(
+            @Planted(
+                    in = ReplySpool.class,
+                    right = "synchronized void close(",
+                    wrong = "void close("))
     void aClosedSpoolOpensNoFile() {
         explore(
                 10,
                 () -> {
-                    Spool spool = spool();
+                    ReplySpool spool = spool();
                     concurrently(
                             () -> spool.close(),
                             () -> {
@@ -60,8 +64,8 @@ class SpooledReplyRaceTest {
     }
 
     /** It has no folder, so it must not get as far as its file. */
-    private static Spool spool() {
-        return new Spool(() -> null, 1 << 20, new ManualLoop(), () -> {});
+    private static ReplySpool spool() {
+        return new ReplySpool(() -> null, 1 << 20, new ManualLoop(), () -> {});
     }
 
     private static boolean isRefused(SpooledList list) {

@@ -84,7 +84,7 @@ class WatchesRaceTest {
 
     @RaceTest(
             @Planted(
-                    in = Watches.class,
+                    in = WatchCalls.class,
                     right = "synchronized boolean submit(",
                     wrong = "boolean submit("))
     void aStreamThatOpensDuringTheCloseFails() {
@@ -118,7 +118,7 @@ class WatchesRaceTest {
     private static final class Node extends StubNode {
         final ManualLoop loop = new ManualLoop();
         final AtomicLong stored = new AtomicLong(1);
-        final Watches watches;
+        final WatchCalls watches;
 
         Node() {
             Revisions revisions = new Revisions();
@@ -128,7 +128,7 @@ class WatchesRaceTest {
             Routes routes =
                     new Routes(
                             this, new StoreLoops(loop, loop, loop, () -> {}), revisions, buffers);
-            watches = new Watches(loop, routes, revisions, buffers, Duration.ofDays(1));
+            watches = new WatchCalls(loop, routes, revisions, buffers, Duration.ofDays(1));
         }
 
         WatchStream openWatching(Client client, String key) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** An error reaches the handler of its thread, wherever on a loop it is thrown. */
-class FailuresTest {
+class UnexpectedFailuresTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -49,7 +49,7 @@ class FailuresTest {
     @Test
     void errorOfTheLastActionOfAFuture() {
         CompletableFuture.completedFuture("")
-                .whenCompleteAsync(Failures.reporting((value, failure) -> fail()), loop);
+                .whenCompleteAsync(UnexpectedFailures.reporting((value, failure) -> fail()), loop);
 
         assertThat(handled).succeedsWithin(TIMEOUT).isSameAs(error);
     }

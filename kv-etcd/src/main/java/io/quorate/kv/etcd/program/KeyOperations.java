@@ -11,10 +11,10 @@ import java.util.function.BooleanSupplier;
  * Runs reads, puts, deletions and transactions. Every reason to refuse a request is checked before
  * its first change.
  */
-final class Operations {
+final class KeyOperations {
 
     private final Head head;
-    private final History history;
+    private final KeyHistory history;
     private final LeaseTable leases;
     private final Deletions deletions;
     private final Allowance allowance;
@@ -30,9 +30,9 @@ final class Operations {
     private record Choice(
             boolean succeeded, List<Request.Operation> operations, List<Choice> nested) {}
 
-    Operations(
+    KeyOperations(
             Head head,
-            History history,
+            KeyHistory history,
             LeaseTable leases,
             Deletions deletions,
             Allowance allowance,
@@ -104,7 +104,7 @@ final class Operations {
         return verdict.hasKeys ? verdict.holds : condition.holdsWithoutKeys();
     }
 
-    private final class Verdict implements History.Visitor {
+    private final class Verdict implements KeyHistory.Visitor {
         private final Condition condition;
         private boolean hasKeys;
         private boolean holds = true;

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** etcd's Watch service. Any thread may call it; the work runs on the watch loop. */
-final class Watches implements TableListener {
+final class WatchCalls implements TableListener {
 
     private static final long TICK_MILLIS = 100;
 
@@ -64,7 +64,7 @@ final class Watches implements TableListener {
     private long ticks;
     private long notifiedNanos;
 
-    Watches(
+    WatchCalls(
             CallLoop loop,
             Routes routes,
             Revisions revisions,
@@ -262,7 +262,7 @@ final class Watches implements TableListener {
         isRefreshing = true;
         routes.refreshRevisions()
                 .whenCompleteAsync(
-                        Failures.reporting(
+                        UnexpectedFailures.reporting(
                                 (result, failure) -> {
                                     onRefreshed(failure);
                                 }),

@@ -10,16 +10,16 @@ import java.util.function.BiPredicate;
  * Answers the front end's internal requests: continuing a long read, counting keys, and reading
  * events for watches.
  */
-final class Queries {
+final class InternalRequests {
 
     /** Reading this many bytes of an event is about as much work as reading one more row. */
     private static final int BYTES_PER_ROW = 1 << 10;
 
     private final Head head;
-    private final History history;
+    private final KeyHistory history;
     private final Allowance allowance;
 
-    Queries(Head head, History history, Allowance allowance) {
+    InternalRequests(Head head, KeyHistory history, Allowance allowance) {
         this.head = head;
         this.history = history;
         this.allowance = allowance;
@@ -55,7 +55,7 @@ final class Queries {
         return new Result.Segments(counter.segments);
     }
 
-    private final class Counter implements History.Visitor {
+    private final class Counter implements KeyHistory.Visitor {
         private final List<Result.Segment> segments = new ArrayList<>();
         private int rows;
         private long keys;

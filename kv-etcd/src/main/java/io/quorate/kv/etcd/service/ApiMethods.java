@@ -16,7 +16,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Collects the methods of the API. Each is metered, and must say who may call it. */
-final class MethodTable {
+final class ApiMethods {
 
     private final List<EtcdMethod> methods = new ArrayList<>();
     private final KvNode node;
@@ -24,7 +24,7 @@ final class MethodTable {
     private final Access access;
     private final ReplySpace spool;
 
-    MethodTable(KvNode node, RequestMeter meter, Access access, ReplySpace spool) {
+    ApiMethods(KvNode node, RequestMeter meter, Access access, ReplySpace spool) {
         this.node = node;
         this.meter = meter;
         this.access = access;

@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
  * One end of the tunnel of a call. It hands the frames to its subclass on one event loop, which
  * owns all state of both. While the subclass takes no frames, the tunnel pauses.
  */
-abstract class TunnelEnd implements Tunnel.Listener {
+abstract class CallEnd implements Tunnel.Listener {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TunnelEnd.class);
+    private static final Logger LOG = LoggerFactory.getLogger(CallEnd.class);
 
     /** Above this many bytes of frames that wait to be handled, the tunnel pauses. */
     private static final int WAITING_BYTES_MAX = 32 << 10;
@@ -39,13 +39,13 @@ abstract class TunnelEnd implements Tunnel.Listener {
     /** Why no frame follows those of the inbox. */
     private @Nullable KvFailure loss;
 
-    TunnelEnd(Tunnel tunnel, Executor loop, BufferLimit buffers) {
+    CallEnd(Tunnel tunnel, Executor loop, BufferLimit buffers) {
         this.tunnel = tunnel;
         this.loop = loop;
         this.memory = buffers.open(() -> loop.execute(() -> whileOpen(this::onStalled)));
     }
 
-    abstract void onFrame(Frame frame) throws IOException;
+    abstract void onFrame(CallFrame frame) throws IOException;
 
     /** The tunnel has ended, and all frames that came before were handled. Must {@link #end}. */
     abstract void onLost(KvFailure failure);
@@ -68,7 +68,7 @@ abstract class TunnelEnd implements Tunnel.Listener {
         tunnel.start(this);
     }
 
-    final void transmit(Frame frame) {
+    final void transmit(CallFrame frame) {
         tunnel.send(frame.encode());
     }
 
@@ -160,7 +160,7 @@ abstract class TunnelEnd implements Tunnel.Listener {
 
     private void handle(Bytes message) {
         try {
-            onFrame(Frame.decode(message));
+            onFrame(CallFrame.decode(message));
         } catch (IOException | RuntimeException e) {
             LOG.warn("a relayed call of etcd's API has failed", e);
             whileOpen(() -> onLost(KvFailure.of(e)));

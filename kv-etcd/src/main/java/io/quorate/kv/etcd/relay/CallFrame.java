@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * A message in the tunnel of one call. Its kind says what the other fields mean. The client's node
  * cancels a call by closing the tunnel.
  */
-record Frame(Kind kind, boolean flag, long number, Bytes body) {
+record CallFrame(Kind kind, boolean flag, long number, Bytes body) {
 
     /** The most bytes of a reply in one frame. */
     static final int PIECE_BYTES = 64 << 10;
@@ -53,24 +53,24 @@ record Frame(Kind kind, boolean flag, long number, Bytes body) {
         }
     }
 
-    static Frame of(Kind kind, long number) {
-        return new Frame(kind, false, number, Bytes.EMPTY);
+    static CallFrame of(Kind kind, long number) {
+        return new CallFrame(kind, false, number, Bytes.EMPTY);
     }
 
-    static Frame of(Kind kind, Bytes body) {
-        return new Frame(kind, false, 0, body);
+    static CallFrame of(Kind kind, Bytes body) {
+        return new CallFrame(kind, false, 0, body);
     }
 
-    static Frame of(EtcdException error) {
-        return new Frame(
+    static CallFrame of(EtcdException error) {
+        return new CallFrame(
                 Kind.FAIL,
                 error.isOutcomeUnknown(),
                 error.code().number(),
                 Bytes.utf8(error.getMessage()));
     }
 
-    static Frame of(Page page) {
-        return new Frame(Kind.PAGE, page.isJson(), page.status(), Bytes.utf8(page.body()));
+    static CallFrame of(Page page) {
+        return new CallFrame(Kind.PAGE, page.isJson(), page.status(), Bytes.utf8(page.body()));
     }
 
     EtcdException error() {
@@ -93,7 +93,7 @@ record Frame(Kind kind, boolean flag, long number, Bytes body) {
         return Bytes.wrap(out.array());
     }
 
-    static Frame decode(Bytes message) {
+    static CallFrame decode(Bytes message) {
         Kind kind =
                 message.size() < HEAD_BYTES || message.get(0) < 0
                         ? null
@@ -101,7 +101,7 @@ record Frame(Kind kind, boolean flag, long number, Bytes body) {
         if (kind == null) {
             throw new IllegalArgumentException("the message is no frame of a relayed call");
         }
-        return new Frame(
+        return new CallFrame(
                 kind,
                 message.get(1) != 0,
                 message.getLong(2),

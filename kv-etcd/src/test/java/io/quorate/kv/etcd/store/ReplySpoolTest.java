@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replies that are larger than a node's memory for clients. */
 @Tag("slow")
-class SpoolTest {
+class ReplySpoolTest {
     private static final int MEMORY_BYTES = 1 << 20;
     private static final int KEYS = 1_500;
 
@@ -54,11 +54,11 @@ class SpoolTest {
 
     private final VirtualNode node = new VirtualNode(StoreSettings.DEFAULT, MEMORY_BYTES);
     private final List<KeyValue> stored = new ArrayList<>();
-    private Spool spool;
+    private ReplySpool spool;
 
     @BeforeEach
     void fill() {
-        spool = new Spool(() -> folder, 64 << 20, node, () -> {});
+        spool = new ReplySpool(() -> folder, 64 << 20, node, () -> {});
         Random random = new Random(1);
         List<Integer> numbers = new ArrayList<>(IntStream.range(0, KEYS).boxed().toList());
         Collections.shuffle(numbers, random);
@@ -107,7 +107,7 @@ class SpoolTest {
     void scansWaitWhileTheSpoolIsBehind() {
         Deque<Runnable> stalled = new ArrayDeque<>();
         spool =
-                new Spool(
+                new ReplySpool(
                         () -> folder,
                         64 << 20,
                         new CallLoop() {
@@ -263,7 +263,7 @@ class SpoolTest {
 
     @Test
     void fullSpoolNamesItsSettingUntilAStalledReplyIsDropped() {
-        spool = new Spool(() -> folder, 16 << 20, node, () -> {});
+        spool = new ReplySpool(() -> folder, 16 << 20, node, () -> {});
         SpooledReply stalled = spool.openReply();
         RangeResponse unread = node.await(node.store.range(prefix("k/").build(), stalled));
         InputStream rest = stalled.encode(unread).bytes();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * name, so nothing is left of it after a crash. It is never synced, and mostly stays in the page
  * cache. Thread-safe.
  */
-public final class Spool implements ReplySpace, AutoCloseable {
+public final class ReplySpool implements ReplySpace, AutoCloseable {
     static final int BLOCK_BYTES = 32 << 10;
 
     /**
@@ -42,7 +42,7 @@ public final class Spool implements ReplySpace, AutoCloseable {
     private int fileBlocks;
     private boolean isClosed;
 
-    Spool(Supplier<Path> folder, long bytesMax, CallLoop loop, Runnable stopLoop) {
+    ReplySpool(Supplier<Path> folder, long bytesMax, CallLoop loop, Runnable stopLoop) {
         this.folder = folder;
         this.limit = new BufferLimit(bytesMax, loop::nanoTime);
         this.loop = loop;
@@ -50,9 +50,10 @@ public final class Spool implements ReplySpace, AutoCloseable {
     }
 
     /** Creates a spool, which has a file and a thread only once it is needed. */
-    public static Spool in(Supplier<Path> folder, long bytesMax) {
+    public static ReplySpool in(Supplier<Path> folder, long bytesMax) {
         LoopThread thread = new LoopThread("spool");
-        return new Spool(folder, bytesMax, CallLoop.of(thread, System::nanoTime), thread::shutdown);
+        return new ReplySpool(
+                folder, bytesMax, CallLoop.of(thread, System::nanoTime), thread::shutdown);
     }
 
     @Override
@@ -137,7 +138,7 @@ public final class Spool implements ReplySpace, AutoCloseable {
             try {
                 file().truncate((long) fileBlocks * BLOCK_BYTES);
             } catch (IOException e) {
-                Failures.report(e);
+                UnexpectedFailures.report(e);
             }
         }
     }
@@ -148,7 +149,7 @@ public final class Spool implements ReplySpace, AutoCloseable {
                 file.close();
             }
         } catch (IOException e) {
-            Failures.report(e);
+            UnexpectedFailures.report(e);
         }
         file = null;
         fileBlocks = 0;

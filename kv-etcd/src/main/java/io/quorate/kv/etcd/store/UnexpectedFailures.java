@@ -7,11 +7,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reports unexpected exceptions that would otherwise be lost inside a future. */
-public final class Failures {
+public final class UnexpectedFailures {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
+    private static final Logger LOG = LoggerFactory.getLogger(UnexpectedFailures.class);
 
-    private Failures() {}
+    private UnexpectedFailures() {}
 
     /**
      * Wraps the final callback of a future. The wrapper reports whatever the callback throws, and

@@ -23,7 +23,7 @@ import java.util.function.BiPredicate;
  *       revision seeks the nearest such row, and follows the events backward from there.
  * </ul>
  */
-final class History {
+final class KeyHistory {
 
     /** Receives each row of the table {@code keys}, and returns whether to continue. */
     interface Visitor {
@@ -42,7 +42,7 @@ final class History {
     private final PlainTable events;
     private final PlainTable past;
 
-    History(ProgramContext context, Head head, Allowance allowance) {
+    KeyHistory(ProgramContext context, Head head, Allowance allowance) {
         this.head = head;
         this.allowance = allowance;
         this.keys = context.plainTable("keys");

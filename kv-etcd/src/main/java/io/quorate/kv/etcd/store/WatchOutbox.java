@@ -6,7 +6,7 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /** The queue of responses that one watch stream has not sent to its client yet. */
-final class Outbox {
+final class WatchOutbox {
 
     private static final int OVERHEAD_BYTES = 64;
 
@@ -19,7 +19,7 @@ final class Outbox {
     private final Deque<Queued> queue = new ArrayDeque<>(1);
     private long bytes;
 
-    Outbox(WatchSink sink, WatchMemory memory) {
+    WatchOutbox(WatchSink sink, WatchMemory memory) {
         this.sink = sink;
         this.memory = memory;
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** One execution of the etcd program: for a batch of requests, or for a timer wake-up. */
-final class Run {
+final class EtcdRun {
 
     private final ProgramContext context;
     private final PlainTable meta;
@@ -16,22 +16,22 @@ final class Run {
     private final Allowance allowance;
     private final LeaseTable table;
     private final Deletions deletions;
-    private final Operations operations;
-    private final Queries queries;
+    private final KeyOperations operations;
+    private final InternalRequests queries;
     private final Leases leases;
     private final Sweeper sweeper;
     private final Imports imports;
 
-    Run(ProgramContext context, Allowance allowance, int version) {
+    EtcdRun(ProgramContext context, Allowance allowance, int version) {
         this.context = context;
         this.meta = context.plainTable("meta");
         this.head = new Head(meta, context.restoredVersion());
         this.allowance = allowance;
-        History history = new History(context, head, allowance);
+        KeyHistory history = new KeyHistory(context, head, allowance);
         this.table = new LeaseTable(meta, head, allowance);
         this.deletions = new Deletions(head, history, table, allowance);
-        this.operations = new Operations(head, history, table, deletions, allowance, version);
-        this.queries = new Queries(head, history, allowance);
+        this.operations = new KeyOperations(head, history, table, deletions, allowance, version);
+        this.queries = new InternalRequests(head, history, allowance);
         this.leases = new Leases(context, head, table, deletions, allowance, version);
         this.sweeper = new Sweeper(head, history, allowance, context.timeMillis());
         this.imports = new Imports(context, head, history, table, leases, meta::clear);

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Opens and accepts the tunnels of a node, one for each call. Thread-safe; no method blocks. */
-public final class Relay {
+public final class CallRelay {
 
     private final EtcdServices declared;
     private final Map<String, Message> replyTypes = new ConcurrentHashMap<>();
@@ -35,7 +35,7 @@ public final class Relay {
      *
      * @param declared has the methods, which are the same in all namespaces
      */
-    public Relay(EtcdServices declared) {
+    public CallRelay(EtcdServices declared) {
         this.declared = declared;
     }
 
