@@ -123,7 +123,8 @@ final class Namespaces implements Transfers {
                                 .relay(arrival.namespace(), RespProgram.NAME, Callers.of(channel));
                 input.passTo(
                         channel,
-                        new Relay(channel, arrival, new TunnelChannel(tunnel), ofNode, this));
+                        new ConnectionRelay(
+                                channel, arrival, new TunnelChannel(tunnel), ofNode, this));
             }
         }
     }

@@ -80,7 +80,7 @@ final class RespFrontEnd implements SharedFrontEnd {
         if (!AcceptedConnections.permit(channel).admit()) {
             namespaces.first().refuse(channel);
         } else if (tls.isPresent()) {
-            channel.pipeline().addLast(new Handshake(() -> serving.accept(channel)));
+            channel.pipeline().addLast(new CertificateWait(() -> serving.accept(channel)));
         } else {
             serving.accept(channel);
         }

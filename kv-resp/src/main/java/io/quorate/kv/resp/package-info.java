@@ -4,12 +4,12 @@
  * <p>Begin at {@code RespFrontEnd}, and then at {@code Connection}.
  *
  * <ul>
- *   <li>Accepting: {@code ListeningPort}, {@code AcceptedConnections}, {@code Handshake}, {@code
- *       Connections}.
+ *   <li>Accepting: {@code ListeningPort}, {@code AcceptedConnections}, {@code CertificateWait},
+ *       {@code Connections}.
  *   <li>Requests and replies: {@code RequestReader}, and {@code RequestDecoder}, which parses and
  *       has the size limits; {@code Backlog}, {@code Memory}.
- *   <li>Namespaces: {@code Namespaces}, and {@code Relay} and {@code RelayedClient} for one at
- *       another node.
+ *   <li>Namespaces: {@code Namespaces}, and {@code ConnectionRelay} and {@code RelayedClient} for
+ *       one at another node.
  * </ul>
  *
  * <p>A request goes on to the subpackage {@code command}, through {@code batch}, and into {@code

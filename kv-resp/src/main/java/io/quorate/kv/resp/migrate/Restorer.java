@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Stores keys in one database of the cluster. Small keys go in batches of RESTORE; a key that is
- * too large for that, or that RESTORE refuses, goes in {@link Pieces}.
+ * too large for that, or that RESTORE refuses, goes in {@link ValueCommands}.
  */
 final class Restorer {
 
@@ -40,7 +40,7 @@ final class Restorer {
         }
         batch.add(key);
         batchBytes += key.name().size() + key.value().remaining();
-        if (batchBytes >= BATCH_BYTES || batch.size() >= Pieces.PARTS_MAX) {
+        if (batchBytes >= BATCH_BYTES || batch.size() >= ValueCommands.PARTS_MAX) {
             flush();
         }
     }
@@ -88,7 +88,7 @@ final class Restorer {
         }
         TemporaryKey temporary = new TemporaryKey(cluster, database);
         try {
-            int stringBytes = Pieces.send(key.value(), temporary);
+            int stringBytes = ValueCommands.send(key.value(), temporary);
             switch (temporary.rename(key, replaces)) {
                 case RENAMED -> onCopied(key, stringBytes);
                 case EXPIRED -> tally.vanished();

@@ -48,7 +48,7 @@ final class StreamPieces implements ValueVisitor {
         StreamPieces pieces = new StreamPieces(key, out);
         // In the dump, the consumer groups come after the items, but their pending ids are needed
         // first. So the value is read twice.
-        Pieces.read(
+        ValueCommands.read(
                 value,
                 new ValueVisitor() {
                     @Override
@@ -62,7 +62,7 @@ final class StreamPieces implements ValueVisitor {
         // This creates a stream without items.
         pieces.send("XGROUP", "CREATE", key, "", "0", "MKSTREAM");
         pieces.send("XGROUP", "DESTROY", key, "");
-        Pieces.read(value, pieces);
+        ValueCommands.read(value, pieces);
     }
 
     private void send(String command, Object... arguments) {

@@ -8,7 +8,7 @@
  *   <li>The source: {@code Dumper} reads its keys over the {@code SourceLink}; {@code SourceState},
  *       {@code SourceAcl}.
  *   <li>The target: {@code Restorer} stores them in the {@code Cluster}. A large value goes in
- *       {@code Pieces} or {@code StreamPieces} to a {@code TemporaryKey}.
+ *       {@code ValueCommands} or {@code StreamPieces} to a {@code TemporaryKey}.
  *   <li>The result: {@code Tally}, {@code ExtraKeys}.
  * </ul>
  */

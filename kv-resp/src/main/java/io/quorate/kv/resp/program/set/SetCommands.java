@@ -33,13 +33,13 @@ public final class SetCommands {
                 read("smembers", 2, SetCommands::members),
                 read("srandmember", -2, SetCommands::randomMembers),
                 ScanPage.command("sscan", Type.SET, (tree, page) -> new MemberSet(tree).scan(page)),
-                search("sinter", -2, show(Combination.INTERSECTION)),
-                search("sunion", -2, show(Combination.UNION)),
-                search("sdiff", -2, show(Combination.DIFFERENCE)),
+                search("sinter", -2, show(SetCombination.INTERSECTION)),
+                search("sunion", -2, show(SetCombination.UNION)),
+                search("sdiff", -2, show(SetCombination.DIFFERENCE)),
                 search("sintercard", -3, SetCommands::countIntersection),
-                write("sinterstore", -3, store(Combination.INTERSECTION)),
-                write("sunionstore", -3, store(Combination.UNION)),
-                write("sdiffstore", -3, store(Combination.DIFFERENCE)),
+                write("sinterstore", -3, store(SetCombination.INTERSECTION)),
+                write("sunionstore", -3, store(SetCombination.UNION)),
+                write("sdiffstore", -3, store(SetCombination.DIFFERENCE)),
                 write("sadd", -3, SetCommands::add),
                 write("srem", -3, SetCommands::remove),
                 write("smove", 4, SetCommands::move),
@@ -89,7 +89,7 @@ public final class SetCommands {
         }
     }
 
-    private static DataCommand.Handler show(Combination combination) {
+    private static DataCommand.Handler show(SetCombination combination) {
         return (db, request, reply) -> {
             MemberReply members = new MemberReply(db.budget());
             combination.forEach(db, request.from(1), cell -> members.add(Entry.keyIn(cell)));
@@ -105,7 +105,7 @@ public final class SetCommands {
         int afterKeys = 2 + (int) keys;
         long limit = limitOption(request, afterKeys);
         long[] count = {0};
-        Combination.INTERSECTION.forEach(
+        SetCombination.INTERSECTION.forEach(
                 db, request.parts().subList(2, afterKeys), cell -> ++count[0] != limit);
         reply.integer(count[0]);
     }
@@ -122,7 +122,7 @@ public final class SetCommands {
         return limit;
     }
 
-    private static DataCommand.Handler store(Combination combination) {
+    private static DataCommand.Handler store(SetCombination combination) {
         return (db, request, reply) -> {
             Bytes key = request.get(1);
             db.checkSizeLimits(key, 0);

@@ -36,7 +36,7 @@ public final class MigrationParsers {
                     && ValueReader.typeOf(value.get(0)).equals(Optional.of(Type.STREAM))) {
                 StreamPieces.send(value.asByteBuffer(), Bytes.EMPTY, command -> {});
             } else {
-                Pieces.read(value.asByteBuffer(), new ValueVisitor() {});
+                ValueCommands.read(value.asByteBuffer(), new ValueVisitor() {});
             }
             return true;
         } catch (RespError refused) {

@@ -15,7 +15,7 @@ import java.util.List;
 /**
  * Turns a dumped value into ordinary commands, and sends them in pieces that fit into a request.
  */
-final class Pieces implements ValueVisitor {
+final class ValueCommands implements ValueVisitor {
 
     static final int PARTS_MAX = 2_048;
 
@@ -28,7 +28,7 @@ final class Pieces implements ValueVisitor {
     private long bytes;
     private int stringBytes;
 
-    private Pieces(TemporaryKey key, Type type) {
+    private ValueCommands(TemporaryKey key, Type type) {
         this.key = key;
         this.type = type;
     }
@@ -39,7 +39,8 @@ final class Pieces implements ValueVisitor {
      * @return the size of a string; 0 for a collection
      */
     static int send(ByteBuffer value, TemporaryKey key) {
-        Pieces pieces = new Pieces(key, ValueReader.typeOf(value.get(0)).orElseThrow());
+        ValueCommands pieces =
+                new ValueCommands(key, ValueReader.typeOf(value.get(0)).orElseThrow());
         if (pieces.type == Type.STREAM) {
             StreamPieces.send(value, key.name(), pieces::add);
         } else {

@@ -8,11 +8,11 @@ import io.quorate.kv.resp.program.data.Event;
  * Holds a new connection until TLS has shown its client's certificate, which may name its
  * namespace.
  */
-final class Handshake extends ClientHandler {
+final class CertificateWait extends ClientHandler {
 
     private final Runnable onComplete;
 
-    Handshake(Runnable onComplete) {
+    CertificateWait(Runnable onComplete) {
         this.onComplete = onComplete;
     }
 

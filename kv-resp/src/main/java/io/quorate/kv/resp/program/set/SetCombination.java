@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * A union, intersection or difference of sets. The result is not collected in memory: a visitor
  * receives the tree keys of its members, in ascending order.
  */
-enum Combination {
+enum SetCombination {
     INTERSECTION {
         @Override
         void forEach(Budget budget, List<Tree> sets, Predicate<Bytes> visitor) {

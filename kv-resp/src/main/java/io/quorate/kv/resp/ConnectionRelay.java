@@ -30,7 +30,7 @@ import java.util.Set;
  * Passes the bytes of a connection to a replica of its namespace at another node, and back. It
  * reads from each side only while the other takes more.
  */
-final class Relay extends ClientHandler {
+final class ConnectionRelay extends ClientHandler {
 
     /** What the router tells a stranger, and what it tells an operator. */
     private static final Set<String> OF_UNKNOWN_NAMESPACE =
@@ -64,7 +64,7 @@ final class Relay extends ClientHandler {
     private int unsentWrites;
     private int stalledSeconds;
 
-    Relay(
+    ConnectionRelay(
             Channel client,
             Arrival arrival,
             TunnelChannel tunnel,
