@@ -11,7 +11,7 @@ import io.quorate.kv.program.Programs;
 import io.quorate.kv.protocol.access.Grants;
 import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.session.SubmittedCommands;
-import io.quorate.server.backup.DestructiveRequests;
+import io.quorate.server.backup.DestructiveCommands;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ public record CommandListing(
 
     /** The lines, in order; each once, although objects may overlap. */
     public List<Line> read(ArchiveReader reader, List<LogName> objects) throws IOException {
-        DestructiveRequests destructive = new DestructiveRequests(Programs.onClassPath());
+        DestructiveCommands destructive = new DestructiveCommands(Programs.onClassPath());
         SortedMap<Long, List<Line>> lines = new TreeMap<>();
         reader.readAll(
                 objects,
@@ -68,7 +68,7 @@ public record CommandListing(
         return lines.values().stream().flatMap(List::stream).toList();
     }
 
-    private List<Line> linesOf(LoggedCommand command, DestructiveRequests destructive) {
+    private List<Line> linesOf(LoggedCommand command, DestructiveCommands destructive) {
         long position = command.position();
         long millis = command.timeMillis();
         if (since.includes(position, millis) || !until.includes(position, millis)) {

@@ -19,7 +19,7 @@ import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.kv.v1.WriteRequest;
-import io.quorate.server.users.Callers;
+import io.quorate.server.users.CallerLookup;
 import io.quorate.server.users.CurrentUsers;
 import java.time.Instant;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public final class Gate {
      * @param pages finds the users of the HTTP pages
      */
     public record UserSources(
-            Callers callers, CurrentUsers current, AccessControl access, UserLookup pages) {}
+            CallerLookup callers, CurrentUsers current, AccessControl access, UserLookup pages) {}
 
     private final UserSources users;
     private final Guard guard;
@@ -165,7 +165,7 @@ public final class Gate {
                 && KvMethod.administration().contains(method)
                 && method != KvMethod.LOGIN) {
             denial =
-                    guard.closedTo(Callers.of(caller))
+                    guard.closedTo(CallerLookup.of(caller))
                             .map(closed -> KvFailure.answer(closed.detail()))
                             .map(failure -> new Denial(failure, Refusal.Reason.COMMAND, ""));
         }
@@ -218,7 +218,7 @@ public final class Gate {
         return request instanceof StatusRequest status && status.getDigest();
     }
 
-    /** See {@link Callers#forStatus}. */
+    /** See {@link CallerLookup#forStatus}. */
     static boolean isAboutStatus(KvMethod<?, ?> method, Message request) {
         return (method.needs() == KvRole.MONITOR && !hashesState(request))
                 || (request instanceof WriteRequest write && write.hasDryRun());

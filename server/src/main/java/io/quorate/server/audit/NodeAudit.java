@@ -32,7 +32,7 @@ public final class NodeAudit implements AuditLog, NodeService {
     private final Scheduler scheduler;
     private final AuditWriter writer;
     private final String namespace;
-    private final Refusals refusals = new Refusals();
+    private final RefusalCounts refusals = new RefusalCounts();
     private final LineBudgets budgets = new LineBudgets();
 
     /**
@@ -110,7 +110,7 @@ public final class NodeAudit implements AuditLog, NodeService {
 
     private void endPeriod() {
         isPeriodOpen.set(false);
-        Refusals.Unwritten unwritten = refusals.endPeriod();
+        RefusalCounts.Unwritten unwritten = refusals.endPeriod();
         for (Refusal each : unwritten.repeated()) {
             write(refusal(each.who(), each.reason(), each.action(), each.object(), each.count()));
         }

@@ -6,7 +6,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.server.clock.Clocks;
-import io.quorate.server.digest.Digests;
+import io.quorate.server.digest.LatestDigests;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.StatusPart;
 import java.time.Instant;
@@ -17,14 +17,14 @@ public final class BackupService implements NodeService, StatusPart {
     private final NodeBackups backups;
     private final ConsensusEngine engine;
     private final Optional<HistoryGate> gate;
-    private final Digests digests;
+    private final LatestDigests digests;
     private final Clocks clocks;
 
     public BackupService(
             NodeBackups backups,
             ConsensusEngine engine,
             Optional<HistoryGate> gate,
-            Digests digests,
+            LatestDigests digests,
             Clocks clocks) {
         this.backups = backups;
         this.engine = engine;

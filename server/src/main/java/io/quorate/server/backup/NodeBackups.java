@@ -19,7 +19,7 @@ import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.support.StateFiles;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.digest.Digests;
+import io.quorate.server.digest.LatestDigests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -158,7 +158,11 @@ public final class NodeBackups implements AutoCloseable {
      *
      * @param gate empty on a standalone node
      */
-    void start(ConsensusEngine engine, Optional<HistoryGate> gate, Digests digests, Clocks time) {
+    void start(
+            ConsensusEngine engine,
+            Optional<HistoryGate> gate,
+            LatestDigests digests,
+            Clocks time) {
         backup().ifPresent(added -> added.start(new Subject(engine, gate, digests, time)));
     }
 
@@ -174,15 +178,19 @@ public final class NodeBackups implements AutoCloseable {
     private final class Subject implements BackupSubject {
         private final ConsensusEngine engine;
         private final Optional<HistoryGate> gate;
-        private final Digests digests;
-        private final DestructiveRequests destructive =
-                new DestructiveRequests(store.programs().available());
+        private final LatestDigests digests;
+        private final DestructiveCommands destructive =
+                new DestructiveCommands(store.programs().available());
         private final Clocks time;
 
         /** Outlasts the namespace's deletion, after which its last commands are uploaded. */
         private volatile Optional<Namespace> readyEntry = Optional.empty();
 
-        Subject(ConsensusEngine engine, Optional<HistoryGate> gate, Digests digests, Clocks time) {
+        Subject(
+                ConsensusEngine engine,
+                Optional<HistoryGate> gate,
+                LatestDigests digests,
+                Clocks time) {
             this.engine = engine;
             this.gate = gate;
             this.digests = digests;

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param created the entry when the replica was opened, for the fields that never change
  */
-public record CatalogEntry(Namespace created, Catalog catalog) {
+public record CatalogEntry(Namespace created, LocalCatalog catalog) {
     public String name() {
         return created.getName();
     }

@@ -18,12 +18,12 @@ public final class CatalogPlan implements Plan {
 
     private record Assignments(NamespaceCatalog catalog, List<Assignment> all) {}
 
-    private final Catalog catalog;
+    private final LocalCatalog catalog;
     private final Supplier<Membership> cluster;
     private volatile Assignments cached =
             new Assignments(NamespaceCatalog.getDefaultInstance(), List.of());
 
-    public CatalogPlan(Catalog catalog, Supplier<Membership> cluster) {
+    public CatalogPlan(LocalCatalog catalog, Supplier<Membership> cluster) {
         this.catalog = catalog;
         this.cluster = cluster;
     }

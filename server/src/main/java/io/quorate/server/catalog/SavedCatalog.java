@@ -36,12 +36,12 @@ public final class SavedCatalog implements NodeService {
     private static final long RETRY_MILLIS = 1_000;
 
     private final Path folder;
-    private final Catalog catalog;
+    private final LocalCatalog catalog;
     private final RecurringTask saving;
     private final RecurringTask confirming;
     private volatile NamespaceCatalog loaded = NamespaceCatalog.getDefaultInstance();
 
-    public SavedCatalog(NodeConfig config, Catalog catalog, Scheduler scheduler) {
+    public SavedCatalog(NodeConfig config, LocalCatalog catalog, Scheduler scheduler) {
         this.folder = config.dataDirectory();
         this.catalog = catalog;
         this.saving =
@@ -77,7 +77,7 @@ public final class SavedCatalog implements NodeService {
                         });
     }
 
-    /** Has the catalog read, with retries, unless it {@link Catalog#isConfirmed}. */
+    /** Has the catalog read, with retries, unless it {@link LocalCatalog#isConfirmed}. */
     public void confirm() {
         if (!catalog.isConfirmed()) {
             confirming.runWithin(0);

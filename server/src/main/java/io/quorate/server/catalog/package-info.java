@@ -1,7 +1,7 @@
 /**
  * The catalog of namespaces, which the namespace {@code default} stores.
  *
- * <p>Begin at {@link Catalog}. A restore uses {@link CatalogInBackup}.
+ * <p>Begin at {@link LocalCatalog}. A restore uses {@link CatalogInBackup}.
  */
 @NullMarked
 package io.quorate.server.catalog;

@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 
-/** The thread that hashes states for {@link Digests}. */
+/** The thread that hashes states for {@link LatestDigests}. */
 public final class DigestThread implements Executor, NodeService {
     private final ExecutorService thread = DaemonThreads.whileNeeded("digests");
 

@@ -31,7 +31,7 @@ public final class DivergenceMonitor implements NodeService, StatusPart {
     public DivergenceMonitor(
             NodeId self,
             ConsensusEngine engine,
-            Digests own,
+            LatestDigests own,
             PeerDirectory peers,
             ReplicatedDatabase database,
             Scheduler scheduler) {

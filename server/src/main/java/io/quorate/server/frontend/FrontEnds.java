@@ -129,7 +129,7 @@ public final class FrontEnds implements NodeService {
                         opener.router(),
                         new LongAdder());
         KvAdmission admission =
-                new Admission(
+                new CallAdmission(
                         protocol, gate, path, admin, config.forwards(), node.calls(), metering);
         KvFrontEnd frontEnd =
                 opener.open(

@@ -13,33 +13,33 @@ import io.quorate.kv.v1.StatisticsReply;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.admin.StateSender;
-import io.quorate.server.digest.Digests;
-import io.quorate.server.kv.Commands;
+import io.quorate.server.digest.LatestDigests;
+import io.quorate.server.kv.CommandConversion;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.meter.NodeHistory;
 import io.quorate.server.status.EngineReport;
-import io.quorate.server.status.NodeStatus;
+import io.quorate.server.status.StatusAssembler;
 import io.quorate.server.top.ClusterTop;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Handles the calls about this node and its cluster, as opposed to those about data. */
 public final class NodeCalls {
-    private final NodeStatus status;
+    private final StatusAssembler status;
     private final EngineReport report;
     private final NodeHistory history;
     private final KvDatabase database;
-    private final Digests digests;
+    private final LatestDigests digests;
     private final StateSender states;
     private final ClusterTop top;
 
     public NodeCalls(
-            NodeStatus status,
+            StatusAssembler status,
             EngineReport report,
             NodeHistory history,
             KvDatabase database,
-            Digests digests,
+            LatestDigests digests,
             StateSender states,
             ClusterTop top) {
         this.top = top;
@@ -115,7 +115,7 @@ public final class NodeCalls {
     }
 
     private SetFaultReply setFault(SetFaultRequest request) {
-        database.setFault(Commands.fault(request));
+        database.setFault(CommandConversion.fault(request));
         return SetFaultReply.newBuilder().setNode(status.get().getNode()).build();
     }
 

@@ -147,12 +147,12 @@ public final class BatchWrites {
     }
 
     private CompletionStage<WriteReply> write(WriteRequest request) {
-        ProgramCall call = Commands.call(request.getProgramCall());
+        ProgramCall call = CommandConversion.call(request.getProgramCall());
         Write write =
                 new Write(
                         Objects.requireNonNull(programs.get(call.program())),
                         call,
-                        Commands.session(request).orElseThrow(),
+                        CommandConversion.session(request).orElseThrow(),
                         new CompletableFuture<>());
         int bytes = request.getSerializedSize();
         if (bytes > bytesMax) {
@@ -186,7 +186,7 @@ public final class BatchWrites {
                 || !failure.detail().getRecorded()) {
             return CompletableFuture.failedStage(failure);
         }
-        SessionCall call = Commands.session(request).orElseThrow();
+        SessionCall call = CommandConversion.session(request).orElseThrow();
         KvFailure behind = KvFailure.answer(REPLY_LOST.toBuilder().setRecorded(false).build());
         return replica.readVersion(ReadMode.LINEARIZABLE)
                 .handle(

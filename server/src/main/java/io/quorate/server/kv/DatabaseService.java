@@ -108,12 +108,12 @@ public final class DatabaseService {
     }
 
     private CompletionStage<WriteReply> write(WriteRequest request) {
-        Optional<ProgramCall> call = Commands.call(request);
+        Optional<ProgramCall> call = CommandConversion.call(request);
         if (call.isPresent()) {
-            return programCall(call.get(), Commands.session(request));
+            return programCall(call.get(), CommandConversion.session(request));
         }
-        KvCommand.Action action = Commands.action(request);
-        Optional<SessionCall> session = Commands.session(request);
+        KvCommand.Action action = CommandConversion.action(request);
+        Optional<SessionCall> session = CommandConversion.session(request);
         boolean setsDeadline = session.isPresent() || action instanceof KvCommand.OpenSession;
         CompletionStage<Long> done =
                 setsDeadline
@@ -137,7 +137,9 @@ public final class DatabaseService {
     }
 
     private CompletionStage<QueryReply> programQuery(QueryRequest request) {
-        return database.query(Commands.call(request.getProgramCall()), mode(request.getFreshness()))
+        return database.query(
+                        CommandConversion.call(request.getProgramCall()),
+                        mode(request.getFreshness()))
                 .thenApply(reply -> QueryReply.newBuilder().setReply(proto(reply)).build());
     }
 
@@ -148,7 +150,7 @@ public final class DatabaseService {
 
     private CompletionStage<Optional<Bytes>> get(GetRequest request) {
         String family = request.getColumnFamily();
-        Bytes key = Commands.bytes(request.getKey());
+        Bytes key = CommandConversion.bytes(request.getKey());
         ReadMode mode = mode(request.getFreshness());
         return request.hasVersion()
                 ? database.snapshotGet(family, key, request.getVersion(), mode)
@@ -174,8 +176,10 @@ public final class DatabaseService {
         int limit = request.getLimit() < 0 ? RANGE_ENTRIES_MAX : request.getLimit();
         return new RangeQuery(
                 request.getColumnFamily(),
-                Commands.bytes(request.getBegin()),
-                request.hasEnd() ? Optional.of(Commands.bytes(request.getEnd())) : Optional.empty(),
+                CommandConversion.bytes(request.getBegin()),
+                request.hasEnd()
+                        ? Optional.of(CommandConversion.bytes(request.getEnd()))
+                        : Optional.empty(),
                 request.getOffset() < 0 ? Integer.MAX_VALUE : request.getOffset(),
                 limit == 0 ? RANGE_ENTRIES_DEFAULT : Math.min(limit, RANGE_ENTRIES_MAX),
                 request.getReverse(),

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicatedDatabase implements KvDatabase {
 
     private final ConsensusEngine engine;
-    private final Leadership leadership;
+    private final LeaderLookup leadership;
     private final VersionedStore store;
     private final CommandCheck check;
     private final ExpiryReads reads;
@@ -74,7 +74,7 @@ public final class ReplicatedDatabase implements KvDatabase {
             LongSupplier readMillis,
             IntFunction<Optional<NodeId>> unableToReceive) {
         this.engine = engine;
-        this.leadership = new Leadership(engine);
+        this.leadership = new LeaderLookup(engine);
         this.store = store;
         this.check = new CommandCheck(limits, unableToReceive);
         this.reads = new ExpiryReads(store, limits, readMillis, scheduler);

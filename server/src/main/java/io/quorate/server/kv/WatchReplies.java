@@ -25,7 +25,7 @@ final class WatchReplies implements Watch.Client {
         ChangeQuery query =
                 new ChangeQuery(
                         request.getColumnFamily(),
-                        Commands.bytes(request.getPrefix()),
+                        CommandConversion.bytes(request.getPrefix()),
                         request.getFromVersion());
 
         Watch watch = watches.create(query, new WatchReplies(sink, failures));

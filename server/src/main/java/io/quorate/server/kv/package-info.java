@@ -5,9 +5,9 @@
  * ReplicatedDatabase}.
  *
  * <ul>
- *   <li>Writes: {@link Commands} converts a request, {@link CommandCheck} checks its size, {@link
- *       WriteScreen} and {@link WriteGate} may refuse or hold it, and {@code Outcomes} and {@link
- *       Failures} convert the answer.
+ *   <li>Writes: {@link CommandConversion} converts a request, {@link CommandCheck} checks its size,
+ *       {@link WriteScreen} and {@link WriteGate} may refuse or hold it, and {@code Outcomes} and
+ *       {@link Failures} convert the answer.
  *   <li>Batches of the front ends of all nodes: {@code BatchMerger} decides when they are merged,
  *       and {@link BatchWrites} makes the command.
  *   <li>Reads: {@code SharedReads} batches linearizable ones, and {@code RangeStream} serves a

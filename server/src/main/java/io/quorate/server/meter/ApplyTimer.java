@@ -14,14 +14,14 @@ final class ApplyTimer implements ApplyObserver {
     /** Below this, a pause of the process is the likelier cause, however low the threshold is. */
     private static final long CULPRIT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private final Culprits culprits;
+    private final SlowCommands culprits;
     private final LongSupplier nanoTime;
     private final Durations steps = new Durations();
     private volatile boolean isApplying;
     private long stepStartNanos;
     private long commandStartNanos;
 
-    ApplyTimer(Culprits culprits, LongSupplier nanoTime) {
+    ApplyTimer(SlowCommands culprits, LongSupplier nanoTime) {
         this.culprits = culprits;
         this.nanoTime = nanoTime;
     }

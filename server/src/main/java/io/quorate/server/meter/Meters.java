@@ -51,7 +51,7 @@ public final class Meters implements NodeService {
         this.store = store;
         this.scheduler = scheduler;
         this.lines = new SlowLines(node.self(), scheduler::nanoTime);
-        this.applies = new ApplyTimer(new Culprits(byProtocol), scheduler::nanoTime);
+        this.applies = new ApplyTimer(new SlowCommands(byProtocol), scheduler::nanoTime);
         this.ofNative = of(NATIVE);
         ofNative.setStoredKeys(new NativeKeys(store, readers.forQueries()));
     }

@@ -12,7 +12,7 @@ import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.runtime.placement.LocalReplicas;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.catalog.Tombstones;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.repair.DamagedStore;
@@ -48,7 +48,7 @@ final class HostedReplicas implements LocalReplicas {
     private final ReplicaOpener opener;
     private final ReplicaHome.Log log;
     private final NodeConfig config;
-    private final Catalog catalog;
+    private final LocalCatalog catalog;
     private final OpenNamespaces open;
 
     private final ReplicaTasks tasks;

@@ -9,8 +9,8 @@ import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.server.backup.NodeBackups;
-import io.quorate.server.catalog.Catalog;
 import io.quorate.server.catalog.CatalogEntry;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.DigestThread;
 import io.quorate.server.group.Consensus;
@@ -48,13 +48,13 @@ final class ReplicaOpener {
     private static final int DIGESTS_AT_ONCE = 2;
 
     private final KvReplica ofDefault;
-    private final Catalog catalog;
+    private final LocalCatalog catalog;
     private final ReplicaPorts ports;
     private final PagePool pages;
     private final Executor rounds;
     private final Semaphore digests = new Semaphore(DIGESTS_AT_ONCE, true);
 
-    ReplicaOpener(KvReplica ofDefault, Catalog catalog, ReplicaPorts ports, PagePool pages) {
+    ReplicaOpener(KvReplica ofDefault, LocalCatalog catalog, ReplicaPorts ports, PagePool pages) {
         this.ofDefault = ofDefault;
         this.catalog = catalog;
         this.ports = ports;
@@ -71,7 +71,7 @@ final class ReplicaOpener {
         return ofDefault.home().config();
     }
 
-    Catalog catalog() {
+    LocalCatalog catalog() {
         return catalog;
     }
 

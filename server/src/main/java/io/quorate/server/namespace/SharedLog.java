@@ -7,7 +7,7 @@ import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.api.ConsensusError;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.runtime.peer.PeerCalls;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.catalog.SavedCatalog;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.Replicated;
@@ -49,7 +49,7 @@ final class SharedLog {
     private final NodeConfig config;
     private final int self;
     private final LogFiles files;
-    private final Catalog catalog;
+    private final LocalCatalog catalog;
     private final SavedCatalog saved;
     private final LogIdentity identity;
     private final Supplier<NamespaceOverview> overview;
@@ -67,7 +67,7 @@ final class SharedLog {
     SharedLog(
             NodeConfig config,
             LogFiles files,
-            Catalog catalog,
+            LocalCatalog catalog,
             SavedCatalog saved,
             Overviews overviews) {
         this(config, files, catalog, saved, overviews::known);
@@ -76,7 +76,7 @@ final class SharedLog {
     SharedLog(
             NodeConfig config,
             LogFiles files,
-            Catalog catalog,
+            LocalCatalog catalog,
             SavedCatalog saved,
             Supplier<NamespaceOverview> overview) {
         this.config = config;

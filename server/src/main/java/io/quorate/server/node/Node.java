@@ -125,8 +125,8 @@ public final class Node implements AutoCloseable {
 
     /**
      * Closes the node, its front ends first. A leader first transfers leadership, if another node
-     * can take over within {@value io.quorate.server.group.Handover#SECONDS_MAX} s; clients get the
-     * new leader's address. Closing again does nothing.
+     * can take over within {@value io.quorate.server.group.LeadershipHandover#SECONDS_MAX} s;
+     * clients get the new leader's address. Closing again does nothing.
      */
     @Override
     public void close() {

@@ -3,8 +3,8 @@ package io.quorate.server.observe;
 import io.quorate.kv.health.Concern;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.status.NodeStatus;
 import io.quorate.server.status.OwnHealth;
+import io.quorate.server.status.StatusAssembler;
 import io.quorate.server.thread.Scheduler;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class ConcernLog implements NodeService {
     /** The last warnings, by kind. Only the scheduler's thread for blocking tasks uses it. */
     private final Map<String, Logged> logged = new HashMap<>();
 
-    public ConcernLog(NodeStatus status, OwnHealth health, Scheduler scheduler) {
+    public ConcernLog(StatusAssembler status, OwnHealth health, Scheduler scheduler) {
         this(() -> status.get().build(), health, scheduler);
     }
 

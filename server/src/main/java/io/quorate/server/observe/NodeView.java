@@ -21,9 +21,9 @@ import io.quorate.server.digest.DivergenceMonitor;
 import io.quorate.server.forward.PeerForwarding;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.meter.NodeHistory;
-import io.quorate.server.status.NodeStatus;
 import io.quorate.server.status.OpenPorts;
 import io.quorate.server.status.ServingCheck;
+import io.quorate.server.status.StatusAssembler;
 import io.quorate.server.writable.WriteCheck;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ import java.util.function.Supplier;
 /** The data that a node shows over HTTP. Any thread may call it. */
 public final class NodeView implements ShownNode {
     private final NodeConfig config;
-    private final NodeStatus status;
+    private final StatusAssembler status;
     private final OpenPorts ports;
     private final ConsensusEngine engine;
     private final KvDatabase database;
@@ -50,7 +50,7 @@ public final class NodeView implements ShownNode {
 
     public NodeView(
             KvGroup group,
-            NodeStatus status,
+            StatusAssembler status,
             OpenPorts ports,
             DivergenceMonitor divergence,
             ServingCheck serving,

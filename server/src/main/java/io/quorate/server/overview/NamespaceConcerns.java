@@ -6,7 +6,7 @@ import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.admin.v1.ReplicaStatus;
 import io.quorate.api.NodeId;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.placement.Overviews;
 import io.quorate.server.placement.RunningQuorum;
@@ -58,7 +58,7 @@ final class NamespaceConcerns implements StatusPart {
     @Inject
     NamespaceConcerns(
             NodeId self,
-            Catalog catalog,
+            LocalCatalog catalog,
             Overviews overviews,
             OpenNamespaces open,
             Scheduler scheduler) {

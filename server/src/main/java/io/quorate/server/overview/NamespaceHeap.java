@@ -3,7 +3,7 @@ package io.quorate.server.overview;
 import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.api.NodeId;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.paging.PagePool;
@@ -24,7 +24,7 @@ final class NamespaceHeap implements StatusPart {
     private final PagePool pages;
 
     @Inject
-    NamespaceHeap(NodeId self, Catalog catalog, PagePool pages) {
+    NamespaceHeap(NodeId self, LocalCatalog catalog, PagePool pages) {
         this(self, ProcessLimits.current().heapBytes(), catalog::known, pages);
     }
 

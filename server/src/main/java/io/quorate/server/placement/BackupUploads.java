@@ -14,7 +14,7 @@ import io.quorate.api.NodeId;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.peer.PeerCalls;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.thread.Scheduler;
@@ -40,12 +40,12 @@ public final class BackupUploads implements NodeService {
     }
 
     private final PeerCalls calls;
-    private final Catalog catalog;
+    private final LocalCatalog catalog;
     private final Scheduler scheduler;
 
     private final Founder founder;
 
-    BackupUploads(Group group, Catalog catalog, Scheduler scheduler, Founder founder) {
+    BackupUploads(Group group, LocalCatalog catalog, Scheduler scheduler, Founder founder) {
         this.calls = group.calls();
         this.catalog = catalog;
         this.scheduler = scheduler;

@@ -7,7 +7,7 @@ import io.quorate.api.NodeId;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.group.KvGroup;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /** One call to delete a namespace. It ends once the name is free. */
 record DeletionCall(
-        Catalog catalog, Overviews overviews, KvGroup group, DeleteNamespaceRequest request) {
+        LocalCatalog catalog, Overviews overviews, KvGroup group, DeleteNamespaceRequest request) {
     private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long END_MILLIS_MAX = 5_000;
 

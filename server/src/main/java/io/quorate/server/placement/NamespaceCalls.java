@@ -19,7 +19,7 @@ import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.state.VersionedStore;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.lifecycle.Replicated;
@@ -44,7 +44,7 @@ public final class NamespaceCalls {
     /** Within this time after a node's start, all peers that are up have reported to it. */
     private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final Catalog catalog;
+    private final LocalCatalog catalog;
     private final Overviews overviews;
     private final BackupUploads uploads;
     private final KvGroup group;
@@ -53,7 +53,7 @@ public final class NamespaceCalls {
     private final long startNanos;
 
     NamespaceCalls(
-            Catalog catalog,
+            LocalCatalog catalog,
             Overviews overviews,
             BackupUploads uploads,
             KvGroup group,

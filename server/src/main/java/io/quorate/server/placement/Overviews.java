@@ -10,7 +10,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.config.ClientProtocols;
 import io.quorate.server.lifecycle.Replicated;
@@ -31,14 +31,14 @@ import java.util.stream.Stream;
 @Replicated
 public final class Overviews {
 
-    private final Catalog catalog;
+    private final LocalCatalog catalog;
     private final ReplicaReports reports;
     private final PeerDirectory peers;
     private final ConsensusEngine cluster;
     private final OwnRoom room;
 
     Overviews(
-            Catalog catalog,
+            LocalCatalog catalog,
             ReplicaReports reports,
             PeerDirectory peers,
             ConsensusEngine cluster,

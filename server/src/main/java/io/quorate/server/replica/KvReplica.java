@@ -33,8 +33,8 @@ import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.status.EngineReport;
-import io.quorate.server.status.NodeStatus;
 import io.quorate.server.status.OpenPorts;
+import io.quorate.server.status.StatusAssembler;
 import io.quorate.server.thread.Scheduler;
 import io.quorate.server.users.StoredUsers;
 import java.util.Optional;
@@ -201,7 +201,7 @@ public final class KvReplica implements NodeInfoPart {
         return divergence;
     }
 
-    public NodeStatus status() {
+    public StatusAssembler status() {
         return status.all;
     }
 

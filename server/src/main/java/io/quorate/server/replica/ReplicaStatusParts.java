@@ -21,13 +21,13 @@ import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.status.DifferingSettings;
 import io.quorate.server.status.EngineReport;
 import io.quorate.server.status.Footprint;
-import io.quorate.server.status.NodeStatus;
 import io.quorate.server.status.OpenPorts;
 import io.quorate.server.status.OwnHealth;
 import io.quorate.server.status.ProgressConcerns;
 import io.quorate.server.status.ReplicatedReport;
 import io.quorate.server.status.ServingCheck;
 import io.quorate.server.status.StandaloneReport;
+import io.quorate.server.status.StatusAssembler;
 import io.quorate.server.status.UnfinishedCopies;
 import io.quorate.server.thread.Scheduler;
 import io.quorate.server.top.ClusterTop;
@@ -41,7 +41,7 @@ import java.util.Optional;
 final class ReplicaStatusParts implements NodeInfoPart {
     final OwnHealth own = new OwnHealth();
     final EngineReport report;
-    final NodeStatus all;
+    final StatusAssembler all;
     final OpenPorts ports;
     final Meters meters;
     final NodeHistory history;
@@ -74,7 +74,7 @@ final class ReplicaStatusParts implements NodeInfoPart {
                                                 own))
                         .orElseGet(() -> new StandaloneReport(engine, own));
         // A divergence or a missing program overrides the engine's health.
-        this.all = new NodeStatus(config, report, List.of(divergence, group));
+        this.all = new StatusAssembler(config, report, List.of(divergence, group));
         this.ports = all.add(new OpenPorts(config));
         this.lag = new LearnerLag(engine, peers, scheduler);
         this.settings =

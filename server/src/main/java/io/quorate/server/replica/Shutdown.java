@@ -8,8 +8,8 @@ import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.DivergenceMonitor;
 import io.quorate.server.frontend.HealthReports;
-import io.quorate.server.group.Handover;
 import io.quorate.server.group.KvGroup;
+import io.quorate.server.group.LeadershipHandover;
 import io.quorate.server.kv.Watches;
 import io.quorate.server.lifecycle.StopSignal;
 import io.quorate.server.status.OpenPorts;
@@ -91,7 +91,7 @@ public final class Shutdown {
     /** Lets another voter lead, if this node leads and was not killed. */
     public void transferLeadership() {
         if (!killed && engine.status().membership().members().size() > 1) {
-            Handover.from(config.self(), engine);
+            LeadershipHandover.from(config.self(), engine);
         }
     }
 

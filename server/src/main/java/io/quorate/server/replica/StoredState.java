@@ -5,7 +5,7 @@ import io.quorate.kv.KvStore;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.backup.NodeBackups;
-import io.quorate.server.digest.Digests;
+import io.quorate.server.digest.LatestDigests;
 import io.quorate.server.digest.Rebuild;
 import io.quorate.server.digest.RebuiltStateMachine;
 import java.io.IOException;
@@ -17,7 +17,7 @@ public final class StoredState {
     final KvStore store;
     final VersionedStore versions;
     final NodeBackups backups;
-    final Digests digests;
+    final LatestDigests digests;
     private final StateMachine machine;
 
     /**
@@ -31,7 +31,8 @@ public final class StoredState {
         this.versions = versions;
         this.backups = home.services().addResource(backups);
         this.digests =
-                new Digests(home.config(), versions, home.threads().hashing(), home.scheduler());
+                new LatestDigests(
+                        home.config(), versions, home.threads().hashing(), home.scheduler());
         StateMachine plain = new KvStateMachine(versions);
         this.machine =
                 home.log().isEmpty()

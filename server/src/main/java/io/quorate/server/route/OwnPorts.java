@@ -10,7 +10,7 @@ import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.namespace.PortHost;
 import io.quorate.kv.protocol.namespace.SharedFrontEnd;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.PeerDirectory;
@@ -52,7 +52,7 @@ public final class OwnPorts implements NodeService, StatusPart {
     private record OpenPort(Runnable closing, Runnable updateHealth) {}
 
     private final NodeId self;
-    private final Catalog catalog;
+    private final LocalCatalog catalog;
     private final NamespaceAddresses addresses;
     private final RelayTargets targets;
     private final PeerDirectory peers;
@@ -67,7 +67,7 @@ public final class OwnPorts implements NodeService, StatusPart {
 
     OwnPorts(
             NodeId self,
-            Catalog catalog,
+            LocalCatalog catalog,
             NamespaceAddresses addresses,
             RelayTargets targets,
             PeerDirectory peers,

@@ -13,7 +13,7 @@ import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.kv.protocol.namespace.Tunnel;
 import io.quorate.server.access.Gate;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.users.NamespaceLookup;
 import jakarta.inject.Singleton;
 import java.util.Optional;
@@ -26,16 +26,16 @@ public final class Router implements NamespaceRouter {
     private final AccessControl usersOfDefault;
     private final ServedReplicas replicas;
     private final ClientBudget budget;
-    private final Optional<Catalog> catalog;
-    private final Optional<Relay> relay;
+    private final Optional<LocalCatalog> catalog;
+    private final Optional<NamespaceRelay> relay;
 
     Router(
             NamespaceLookup lookup,
             Gate gate,
             ServedReplicas replicas,
             ClientBudget budget,
-            Optional<Catalog> catalog,
-            Optional<Relay> relay) {
+            Optional<LocalCatalog> catalog,
+            Optional<NamespaceRelay> relay) {
         this.budget = budget;
         this.lookup = lookup;
         this.usersOfDefault = gate.access();

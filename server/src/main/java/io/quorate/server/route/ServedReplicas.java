@@ -1,6 +1,6 @@
 package io.quorate.server.route;
 
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
@@ -19,7 +19,7 @@ public final class ServedReplicas {
     private final Map<Long, Entry> byNamespaceId = new ConcurrentHashMap<>();
     private final RecurringTask checks;
 
-    ServedReplicas(Optional<Catalog> catalog, Scheduler scheduler) {
+    ServedReplicas(Optional<LocalCatalog> catalog, Scheduler scheduler) {
         this.checks = new RecurringTask(scheduler, PERIOD_MILLIS, this::checkAll);
         catalog.ifPresent(all -> all.onChange(() -> checks.runWithin(0)));
     }

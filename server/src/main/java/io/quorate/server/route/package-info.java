@@ -4,8 +4,8 @@
  *
  * <ul>
  *   <li>This node's replicas: {@link ServedReplicas}, {@link ServedReplica}, {@code OpenCalls}.
- *   <li>Those of other nodes: {@code Relay} opens tunnels to the {@code RelayTargets}. {@code
- *       RelayedCalls} sends native calls through them, each to an {@code AcceptedCall}.
+ *   <li>Those of other nodes: {@code NamespaceRelay} opens tunnels to the {@code RelayTargets}.
+ *       {@code RelayedCalls} sends native calls through them, each to an {@code AcceptedCall}.
  *   <li>Ports: {@code RoutedAdmission} at the node's, and {@link OwnPorts} and {@code
  *       OwnPortAdmission} at a namespace's own; {@link NamespaceAddresses} advertises those whose
  *       {@link PortState} is open.

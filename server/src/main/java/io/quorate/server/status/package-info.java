@@ -1,8 +1,9 @@
 /**
  * The status, health and readiness that a node reports.
  *
- * <p>Begin at {@link NodeStatus}, which asks each {@link StatusPart} for its fields. With {@link
- * StatusPart#concern}, a part reports a problem that needs a person, of some {@link ConcernKind}.
+ * <p>Begin at {@link StatusAssembler}, which asks each {@link StatusPart} for its fields. With
+ * {@link StatusPart#concern}, a part reports a problem that needs a person, of some {@link
+ * ConcernKind}.
  *
  * <ul>
  *   <li>Parts: {@link EngineReport}, {@link Footprint}, {@link OpenPorts}.

@@ -14,7 +14,7 @@ import io.quorate.server.group.KvGroup;
 import io.quorate.server.meter.KeyCounts;
 import io.quorate.server.meter.Meters;
 import io.quorate.server.meter.Subjects;
-import io.quorate.server.status.NodeStatus;
+import io.quorate.server.status.StatusAssembler;
 import io.quorate.server.thread.Scheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ public final class ClusterTop {
     private final NodeId self;
     private final Meters meters;
     private final KeyCounts counts;
-    private final NodeStatus status;
+    private final StatusAssembler status;
     private final KvGroup group;
     private final VersionedStore store;
     private final Scheduler scheduler;
@@ -54,7 +54,7 @@ public final class ClusterTop {
     public ClusterTop(
             Meters meters,
             KeyCounts counts,
-            NodeStatus status,
+            StatusAssembler status,
             KvGroup group,
             VersionedStore store) {
         this.self = group.node().config().self();

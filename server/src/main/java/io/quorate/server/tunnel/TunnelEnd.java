@@ -24,11 +24,11 @@ final class TunnelEnd implements Tunnel {
     private final long id;
     private final DeferringLock lock;
 
-    private final Inbox inbox;
-    private final Outbox outbox = new Outbox();
+    private final TunnelInbox inbox;
+    private final TunnelOutbox outbox = new TunnelOutbox();
 
     /** Finds the other end; empty for an end that was accepted. */
-    private final Optional<Search> search;
+    private final Optional<TunnelSearch> search;
 
     private @Nullable Session session;
     private @Nullable Listener listener;
@@ -52,7 +52,7 @@ final class TunnelEnd implements Tunnel {
     /** The call of the listener that the delivering thread makes next. */
     private Runnable event = () -> {};
 
-    TunnelEnd(long id, DeferringLock lock, Inbox inbox, Optional<Search> search) {
+    TunnelEnd(long id, DeferringLock lock, TunnelInbox inbox, Optional<TunnelSearch> search) {
         this.id = id;
         this.lock = lock;
         this.inbox = inbox;

@@ -74,7 +74,7 @@ public final class Tunnels {
     private final Acceptor acceptor;
     private final Scheduler scheduler;
     private final DeferringLock lock = new DeferringLock();
-    private final Inbox.Total held = new Inbox.Total();
+    private final TunnelInbox.Total held = new TunnelInbox.Total();
     private final AtomicLong lastTunnel = new AtomicLong();
     private final Map<Session.Id, Session> sessions = new LinkedHashMap<>();
     private final Map<NodeId, Session> opened = new HashMap<>();
@@ -98,8 +98,8 @@ public final class Tunnels {
         return new TunnelEnd(
                 lastTunnel.incrementAndGet(),
                 lock,
-                new Inbox(held, route.namespaceId()),
-                Optional.of(new Search(this, route)));
+                new TunnelInbox(held, route.namespaceId()),
+                Optional.of(new TunnelSearch(this, route)));
     }
 
     Optional<Session> sessionTo(NodeId node) {
@@ -201,7 +201,7 @@ public final class Tunnels {
                 new TunnelEnd(
                         open.getTunnel(),
                         lock,
-                        new Inbox(held, open.getNamespaceId()),
+                        new TunnelInbox(held, open.getNamespaceId()),
                         Optional.empty());
         end.join(session);
         lock.defer(() -> offer(open.getOpen(), end));

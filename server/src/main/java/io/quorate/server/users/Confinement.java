@@ -19,7 +19,7 @@ final class Confinement {
      * Whether a change is confined. That of a user who was removed while it waited is too. Where
      * callers without credentials are operators, there is nothing to gain.
      */
-    static boolean holdsFor(String user, UserTable before, Callers callers) {
+    static boolean holdsFor(String user, UserTable before, CallerLookup callers) {
         if (callers.namespace().isPresent()) {
             return false;
         }

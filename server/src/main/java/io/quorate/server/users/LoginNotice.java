@@ -2,8 +2,8 @@ package io.quorate.server.users;
 
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
-import io.quorate.server.catalog.Catalog;
 import io.quorate.server.catalog.CatalogEntry;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
@@ -39,7 +39,7 @@ final class LoginNotice implements NodeService {
     }
 
     /** Whether any further namespace requires a login, by this node's copy of the catalog. */
-    static boolean isAnyIn(Catalog catalog) {
+    static boolean isAnyIn(LocalCatalog catalog) {
         return catalog.known().getNamespacesList().stream().anyMatch(Namespace::getLoginRequired);
     }
 

@@ -12,7 +12,7 @@ import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.NamespacePrefix;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.credentials.NodeCredentials;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.peer.PeerDirectory;
@@ -44,7 +44,7 @@ public final class NamespaceLookup {
             NodeCredentials credentials,
             StoredUsers stored,
             KvGroup group,
-            Optional<Catalog> catalog,
+            Optional<LocalCatalog> catalog,
             UserScope.OfDefault scope) {
         this(
                 credentials.users(),
@@ -66,7 +66,7 @@ public final class NamespaceLookup {
     }
 
     /** A node whose copy of the catalog lags learns of namespaces from its peers' reports. */
-    private static BooleanSupplier use(Catalog catalog, PeerDirectory peers) {
+    private static BooleanSupplier use(LocalCatalog catalog, PeerDirectory peers) {
         AtomicBoolean isReported = new AtomicBoolean();
         peers.onReport(
                 (peer, info) -> isReported.compareAndSet(false, info.getNamespacesCount() > 0));
@@ -89,7 +89,7 @@ public final class NamespaceLookup {
         if (!isInUse() || caller.history().isPresent()) {
             return DEFAULT;
         }
-        Caller shown = Callers.of(caller);
+        Caller shown = CallerLookup.of(caller);
         return byFile(shown)
                 .or(
                         () ->
@@ -113,7 +113,7 @@ public final class NamespaceLookup {
 
     private Optional<String> byPassword(String user, String password) {
         boolean mayHavePrefix =
-                Prefixes.isOnToken(password)
+                CredentialPrefixes.isOnToken(password)
                         || (user.equals(AccessControl.DEFAULT_USER) && !defaultHasPassword());
         return byFile(new Caller(Optional.empty(), Optional.empty(), Optional.of(password)))
                 .or(() -> mayHavePrefix ? byToken(password) : Optional.empty());
@@ -147,7 +147,7 @@ public final class NamespaceLookup {
 
     private Optional<String> byCertificate(CertificateNames names) {
         return Optional.of(UserIndex.commonName(names.subject()))
-                .filter(Prefixes::isOnCommonName)
+                .filter(CredentialPrefixes::isOnCommonName)
                 .flatMap(this::byName);
     }
 

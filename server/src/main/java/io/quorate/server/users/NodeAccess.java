@@ -31,7 +31,7 @@ public final class NodeAccess implements AccessControl, NodeService {
     private static final int GENERATION_NANOS_BITS = 27;
 
     private final StoredUsers stored;
-    private final Callers callers;
+    private final CallerLookup callers;
     private final AuditLog audit;
     private final Logins logins;
     private final UserUpdates updates;
@@ -54,7 +54,7 @@ public final class NodeAccess implements AccessControl, NodeService {
                         : Optional.empty();
     }
 
-    public Callers callers() {
+    public CallerLookup callers() {
         return callers;
     }
 

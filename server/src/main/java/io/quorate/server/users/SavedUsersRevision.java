@@ -1,7 +1,7 @@
 package io.quorate.server.users;
 
 import io.quorate.api.support.DurableFiles;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.lifecycle.NodeService;
@@ -30,12 +30,13 @@ final class SavedUsersRevision implements NodeService {
 
     private final Path folder;
     private final StoredUsers users;
-    private final Catalog catalog;
+    private final LocalCatalog catalog;
     private final RecurringTask saving;
 
     private volatile long saved;
 
-    SavedUsersRevision(NodeConfig config, StoredUsers users, Catalog catalog, Scheduler scheduler) {
+    SavedUsersRevision(
+            NodeConfig config, StoredUsers users, LocalCatalog catalog, Scheduler scheduler) {
         this.folder = config.dataDirectory();
         this.users = users;
         this.catalog = catalog;

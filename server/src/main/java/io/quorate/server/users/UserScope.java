@@ -19,7 +19,7 @@ public sealed interface UserScope {
     /** The users of {@code default}; empty in {@code default} itself. */
     Optional<StoredUsers> operators();
 
-    Callers callers(Optional<UsersFile> file, StoredUsers own);
+    CallerLookup callers(Optional<UsersFile> file, StoredUsers own);
 
     /** The scope of {@code default}, whose replica is built before the catalog that it stores. */
     @Singleton
@@ -43,8 +43,8 @@ public sealed interface UserScope {
         }
 
         @Override
-        public Callers callers(Optional<UsersFile> file, StoredUsers own) {
-            return new Callers(file, own::index, Instant::now)
+        public CallerLookup callers(Optional<UsersFile> file, StoredUsers own) {
+            return new CallerLookup(file, own::index, Instant::now)
                     .besideNamespaces(
                             () -> hasNamespaces.getAsBoolean(), () -> hasLogins.getAsBoolean());
         }
@@ -64,8 +64,8 @@ public sealed interface UserScope {
         }
 
         @Override
-        public Callers callers(Optional<UsersFile> file, StoredUsers own) {
-            return new Callers(file, ofDefault::indexUnlessOutdated, Instant::now)
+        public CallerLookup callers(Optional<UsersFile> file, StoredUsers own) {
+            return new CallerLookup(file, ofDefault::indexUnlessOutdated, Instant::now)
                     .besideNamespaces(() -> true, () -> LoginNotice.isAnyIn(entry.catalog()))
                     .inNamespace(namespace(), own::index);
         }

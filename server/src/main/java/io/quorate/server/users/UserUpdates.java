@@ -26,7 +26,7 @@ final class UserUpdates {
     private static final int ATTEMPTS_MAX = 20;
 
     private final StoredUsers stored;
-    private final Callers callers;
+    private final CallerLookup callers;
     private final NodeAudit audit;
     private final UserThreads threads;
     private final Turns turns = new Turns();
@@ -38,7 +38,7 @@ final class UserUpdates {
 
     private volatile boolean isStopped;
 
-    UserUpdates(StoredUsers stored, Callers callers, NodeAudit audit, UserThreads threads) {
+    UserUpdates(StoredUsers stored, CallerLookup callers, NodeAudit audit, UserThreads threads) {
         this.stored = stored;
         this.callers = callers;
         this.audit = audit;

@@ -1,7 +1,7 @@
 /**
  * The users of a node. {@link io.quorate.server.users.StoredUsers} keeps those of the replicated
- * state, {@link io.quorate.server.users.Callers} identifies callers by them and by the users file,
- * and {@link io.quorate.server.users.Logins} checks passwords.
+ * state, {@link io.quorate.server.users.CallerLookup} identifies callers by them and by the users
+ * file, and {@link io.quorate.server.users.Logins} checks passwords.
  *
  * <p>Begin at {@link NodeAccess}, which is what front ends see.
  *
@@ -9,8 +9,8 @@
  *   <li>The stored users: {@link UsersProgram} stores them, {@code UserUpdates} changes them within
  *       their {@code Confinement}, and {@link UserIndex} looks them up. {@link CurrentUsers} brings
  *       a node's copy up to date.
- *   <li>Which namespace a client belongs to: {@link NamespaceLookup}, {@code Prefixes}. {@code
- *       LoginNotice} tells all nodes when to refuse unknown names.
+ *   <li>Which namespace a client belongs to: {@link NamespaceLookup}, {@code CredentialPrefixes}.
+ *       {@code LoginNotice} tells all nodes when to refuse unknown names.
  *   <li>Threads: {@code UserThreads}, {@code Turns}.
  * </ul>
  */

@@ -22,7 +22,7 @@ import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
-import io.quorate.server.users.Callers;
+import io.quorate.server.users.CallerLookup;
 import io.quorate.server.users.UserIndex;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.nio.file.Path;
@@ -175,7 +175,8 @@ class AccessTableTest {
         Users known = UsersText.read(users.toString());
         Gate gate =
                 Gates.of(
-                        new Callers(Optional.of(() -> known), () -> UserIndex.EMPTY, Instant::now),
+                        new CallerLookup(
+                                Optional.of(() -> known), () -> UserIndex.EMPTY, Instant::now),
                         AdminAccess.LOCAL,
                         service.asked::incrementAndGet);
         return KvProtocol.all()

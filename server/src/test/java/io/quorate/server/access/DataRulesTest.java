@@ -22,7 +22,7 @@ import io.quorate.kv.protocol.access.Grants;
 import io.quorate.kv.protocol.access.Passwords;
 import io.quorate.kv.protocol.access.UserEditor;
 import io.quorate.kv.v1.WriteRequest;
-import io.quorate.server.users.Callers;
+import io.quorate.server.users.CallerLookup;
 import io.quorate.server.users.UserIndex;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ class DataRulesTest {
     private <Q extends Message, A extends Message> boolean isServed(
             KvMethod<Q, A> method, Message request) {
         UserIndex users = new UserIndex(UserTable.newBuilder().addUsers(shop).build());
-        Callers callers = new Callers(Optional.empty(), () -> users, Instant::now);
+        CallerLookup callers = new CallerLookup(Optional.empty(), () -> users, Instant::now);
         KvService service =
                 Gates.of(callers, AdminAccess.OPEN, () -> served.add(request))
                         .before("grpc", behind, Optional.of(behind))

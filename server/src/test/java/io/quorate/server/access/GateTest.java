@@ -21,7 +21,7 @@ import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.v1.TopRequest;
 import io.quorate.kv.v1.WatchReply;
 import io.quorate.kv.v1.WatchRequest;
-import io.quorate.server.users.Callers;
+import io.quorate.server.users.CallerLookup;
 import io.quorate.server.users.CurrentUsers;
 import io.quorate.server.users.UserIndex;
 import java.net.InetAddress;
@@ -227,7 +227,8 @@ class GateTest {
                 };
         KvAdmission admission =
                 Gates.of(
-                                new Callers(Optional.empty(), () -> UserIndex.EMPTY, () -> NOW),
+                                new CallerLookup(
+                                        Optional.empty(), () -> UserIndex.EMPTY, () -> NOW),
                                 unknown,
                                 AdminAccess.OPEN,
                                 () -> {})
@@ -275,7 +276,7 @@ class GateTest {
         UserIndex[] users = {UserIndex.EMPTY};
         Gate gate =
                 Gates.of(
-                        new Callers(Optional.empty(), () -> users[0], () -> NOW),
+                        new CallerLookup(Optional.empty(), () -> users[0], () -> NOW),
                         current,
                         AdminAccess.OPEN,
                         () -> {});

@@ -6,7 +6,7 @@ import io.quorate.admin.v1.UserTable;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.AuditLog;
-import io.quorate.server.users.Callers;
+import io.quorate.server.users.CallerLookup;
 import io.quorate.server.users.CurrentUsers;
 import io.quorate.server.users.UserIndex;
 import java.lang.reflect.Proxy;
@@ -40,15 +40,16 @@ final class Gates {
     private Gates() {}
 
     static Gate of(Optional<Supplier<Users>> file, AdminAccess access, Supplier<Instant> clock) {
-        return of(new Callers(file, () -> UserIndex.EMPTY, clock), access, () -> {});
+        return of(new CallerLookup(file, () -> UserIndex.EMPTY, clock), access, () -> {});
     }
 
     /** Runs {@code onUserCall} for each call about users that gets through. */
-    static Gate of(Callers callers, AdminAccess access, Runnable onUserCall) {
+    static Gate of(CallerLookup callers, AdminAccess access, Runnable onUserCall) {
         return of(callers, CURRENT, access, onUserCall);
     }
 
-    static Gate of(Callers callers, CurrentUsers current, AdminAccess access, Runnable onUserCall) {
+    static Gate of(
+            CallerLookup callers, CurrentUsers current, AdminAccess access, Runnable onUserCall) {
         AccessControl users =
                 (AccessControl)
                         Proxy.newProxyInstance(

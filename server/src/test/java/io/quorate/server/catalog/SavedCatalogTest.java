@@ -44,7 +44,8 @@ class SavedCatalogTest {
             nodes.start(1);
 
             TestNodes.await(() -> SavedCatalog.load(file).orElseThrow().getRevision() == 0);
-            assertThat(new TestNamespaces(nodes).part(1, Catalog.class).known("shop")).isEmpty();
+            assertThat(new TestNamespaces(nodes).part(1, LocalCatalog.class).known("shop"))
+                    .isEmpty();
         }
     }
 }

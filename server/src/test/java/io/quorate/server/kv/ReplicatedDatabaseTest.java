@@ -72,8 +72,8 @@ class ReplicatedDatabaseTest {
     void writesOfAStandaloneNodeBuildNoStatus() {
         AtomicInteger statuses = new AtomicInteger();
         try (StandaloneStore standalone = StandaloneStore.of(versions, KvLimits.DEFAULT)) {
-            Leadership leadership =
-                    new Leadership(
+            LeaderLookup leadership =
+                    new LeaderLookup(
                             new FakeEngine() {
                                 @Override
                                 public EngineStatus status() {

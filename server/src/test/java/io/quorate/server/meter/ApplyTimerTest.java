@@ -25,7 +25,8 @@ class ApplyTimerTest {
     private long nowNanos;
     private long position;
     private final ApplyTimer timer =
-            new ApplyTimer(new Culprits(Map.of(Meters.NATIVE, own, "resp", resp)), () -> nowNanos);
+            new ApplyTimer(
+                    new SlowCommands(Map.of(Meters.NATIVE, own, "resp", resp)), () -> nowNanos);
 
     private void apply(KvCommand.Action action, long millis) {
         nowNanos += millis * 1_000_000;

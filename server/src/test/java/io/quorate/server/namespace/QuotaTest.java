@@ -12,7 +12,7 @@ import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.node.TestNamespaces;
 import io.quorate.server.node.TestNodes;
-import io.quorate.server.status.NodeStatus;
+import io.quorate.server.status.StatusAssembler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -32,7 +32,7 @@ class QuotaTest {
             nodes.leader();
             namespaces.create("shop", "raft", 1);
             ReplicatedDatabase shop = namespaces.replica(1, "shop").group().database();
-            NodeStatus status = namespaces.replica(1, "shop").status();
+            StatusAssembler status = namespaces.replica(1, "shop").status();
             for (int key = 0; key < 40; key++) {
                 awaitPut(shop, key);
             }

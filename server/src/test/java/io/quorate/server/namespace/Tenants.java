@@ -7,7 +7,7 @@ import io.quorate.api.NodeId;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.v1.WriteRequest;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.kv.Failures;
@@ -44,7 +44,7 @@ final class Tenants implements AutoCloseable {
     }
 
     int group(String namespace) {
-        return namespaces.part(1, Catalog.class).known(namespace).orElseThrow().getGroup();
+        return namespaces.part(1, LocalCatalog.class).known(namespace).orElseThrow().getGroup();
     }
 
     ReplicaFolder folder(int node, String namespace) {

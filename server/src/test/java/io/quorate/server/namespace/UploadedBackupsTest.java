@@ -12,7 +12,7 @@ import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupSource;
 import io.quorate.runtime.backup.BackupWriter;
 import io.quorate.runtime.backup.StagedFile;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.node.TestNodes;
 import io.quorate.server.placement.BackupUploads;
@@ -62,7 +62,7 @@ class UploadedBackupsTest {
             TestNodes.await(
                     () ->
                             cluster.namespaces
-                                    .part(1, Catalog.class)
+                                    .part(1, LocalCatalog.class)
                                     .known("copy")
                                     .orElseThrow()
                                     .getReady());

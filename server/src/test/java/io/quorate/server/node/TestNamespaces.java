@@ -3,7 +3,7 @@ package io.quorate.server.node;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.replica.KvReplica;
 import io.quorate.server.replica.OpenNamespaces;
@@ -96,7 +96,7 @@ public final class TestNamespaces {
     }
 
     public void change(int node, Consumer<NamespaceCatalog.Builder> edit) {
-        Catalog catalog = part(node, Catalog.class);
+        LocalCatalog catalog = part(node, LocalCatalog.class);
         catalog.change(edit)
                 .thenCompose(stored -> catalog.awaitMembers())
                 .toCompletableFuture()
@@ -104,7 +104,7 @@ public final class TestNamespaces {
     }
 
     private void awaitSettled(int node, String name) {
-        Catalog catalog = part(node, Catalog.class);
+        LocalCatalog catalog = part(node, LocalCatalog.class);
         TestNodes.await(
                 () -> catalog.known(name).orElseThrow().getPhase() == Namespace.Phase.SETTLED);
         catalog.awaitMembers().toCompletableFuture().join();

@@ -42,7 +42,7 @@ import io.quorate.kv.v1.WatchReply;
 import io.quorate.kv.v1.WatchRequest;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.process.UnusedPorts;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.meter.Meters;
 import io.quorate.server.node.TestNamespaces;
 import io.quorate.server.node.TestNodes;
@@ -286,7 +286,7 @@ class NamespaceRoutingTest {
     }
 
     private static Namespace shop(TestNamespaces namespaces) {
-        return namespaces.part(1, Catalog.class).known("shop").orElseThrow();
+        return namespaces.part(1, LocalCatalog.class).known("shop").orElseThrow();
     }
 
     private static StoredUser alice() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class TunnelsTest {
     private static final Bytes HELLO = Bytes.utf8("hello");
-    private static final Bytes PIECE = Bytes.wrap(new byte[Outbox.PIECE_BYTES_MAX]);
+    private static final Bytes PIECE = Bytes.wrap(new byte[TunnelOutbox.PIECE_BYTES_MAX]);
 
     private final TestNetwork network = new TestNetwork(0);
 
@@ -133,7 +133,7 @@ class TunnelsTest {
     @Test
     void refusedMessagesGoToTheNextTarget() {
         network.refusing.add(2);
-        Bytes large = Bytes.wrap(new byte[3 * Outbox.WINDOW_BYTES]);
+        Bytes large = Bytes.wrap(new byte[3 * TunnelOutbox.WINDOW_BYTES]);
         End end = network.open("a", 2, 3);
         end.tunnel.send(HELLO);
         end.tunnel.send(large);
@@ -194,7 +194,7 @@ class TunnelsTest {
             paused.tunnel.send(PIECE);
             network.time.advance(5);
         }
-        assertThat(count * PIECE.size()).isLessThan(2 * Outbox.WINDOW_BYTES);
+        assertThat(count * PIECE.size()).isLessThan(2 * TunnelOutbox.WINDOW_BYTES);
         network.open("other", 2).tunnel.send(HELLO);
         network.time.advance(1);
         assertThat(network.accepted.get(1).messages).containsExactly(HELLO);
@@ -208,8 +208,8 @@ class TunnelsTest {
     @Test
     void allTunnelsTogetherPutLittleIntoTheTransportAndEachNamespaceKeepsLittleUnread() {
         network.onAccept = end -> end.tunnel.setReading(false);
-        Bytes window = Bytes.wrap(new byte[Outbox.WINDOW_BYTES]);
-        long count = Inbox.Total.BYTES_MAX / window.size() + 10;
+        Bytes window = Bytes.wrap(new byte[TunnelOutbox.WINDOW_BYTES]);
+        long count = TunnelInbox.Total.BYTES_MAX / window.size() + 10;
         for (int i = 0; i < count; i++) {
             network.open("t" + i, 2).tunnel.send(window);
         }
@@ -229,7 +229,7 @@ class TunnelsTest {
     @Test
     void closeFollowsTheQueuedMessagesWhileBothEndsAreFull() {
         network.onAccept = end -> end.tunnel.setReading(false);
-        Bytes large = Bytes.wrap(new byte[4 * Outbox.WINDOW_BYTES]);
+        Bytes large = Bytes.wrap(new byte[4 * TunnelOutbox.WINDOW_BYTES]);
         End end = network.open("a", 2);
         end.tunnel.send(large);
         end.tunnel.close();

@@ -38,12 +38,12 @@ class NamespaceCallersTest {
     private boolean isInUse = true;
     private boolean anyRequiresLogin;
 
-    private Callers inDefault() {
-        return new Callers(file, () -> new UserIndex(ofDefault.table()), Instant::now)
+    private CallerLookup inDefault() {
+        return new CallerLookup(file, () -> new UserIndex(ofDefault.table()), Instant::now)
                 .besideNamespaces(() -> isInUse, () -> anyRequiresLogin);
     }
 
-    private Callers inShop() {
+    private CallerLookup inShop() {
         return inDefault().inNamespace("shop", () -> new UserIndex(ofShop.table()));
     }
 
@@ -76,7 +76,7 @@ class NamespaceCallersTest {
                 false);
     }
 
-    private static String who(Callers callers, KvCaller caller) {
+    private static String who(CallerLookup callers, KvCaller caller) {
         Rights rights = callers.identify(caller);
         return rights.role()
                 .map(
@@ -268,7 +268,7 @@ class NamespaceCallersTest {
         assertThat(inDefault().logInAtOnce("alice", "x")).isPresent();
         anyRequiresLogin = true;
 
-        for (Callers open : List.of(inDefault(), inShop())) {
+        for (CallerLookup open : List.of(inDefault(), inShop())) {
             assertThat(open.logInAtOnce("alice", "x")).isEmpty();
             assertThat(open.logInAtOnce("default", "x")).isPresent();
             assertThat(who(open, showing(TokenText.make("alice")))).isEqualTo(REFUSED);

@@ -72,7 +72,7 @@ class NamespaceSimulationTest {
                         "of rolled-back, after a client has seen"),
                 arguments(
                         in(
-                                        SERVER + "catalog/Catalog",
+                                        SERVER + "catalog/LocalCatalog",
                                         "a node ignores the deletions that its peers report")
                                 .was("reported.putAll(info.getUnconfirmedDeletionsMap());")
                                 .is(""),

@@ -36,12 +36,12 @@ public final class RequestParsers {
     }
 
     private static Object convert(WriteRequest request) {
-        Optional<SessionCall> session = Commands.session(request);
-        Optional<ProgramCall> call = Commands.call(request);
+        Optional<SessionCall> session = CommandConversion.session(request);
+        Optional<ProgramCall> call = CommandConversion.call(request);
         if (call.isPresent()) {
             return call;
         }
-        KvCommand command = new KvCommand(Commands.action(request), session, 1);
+        KvCommand command = new KvCommand(CommandConversion.action(request), session, 1);
         Bytes encoded = CHECK.encoded(command);
         // Each replica rejects a name that has few enough characters, but too many bytes.
         try {
@@ -67,7 +67,9 @@ public final class RequestParsers {
                                                         .setDurationMillis(9)
                                                         .build()
                                                         .toByteArray())),
-                        input -> Commands.fault(SetFaultRequest.parseFrom(input.toByteArray())))
+                        input ->
+                                CommandConversion.fault(
+                                        SetFaultRequest.parseFrom(input.toByteArray())))
                 .refusingWith(InvalidProtocolBufferException.class)
                 .orWith(KvException.class);
     }

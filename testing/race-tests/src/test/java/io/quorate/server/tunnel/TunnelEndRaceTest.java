@@ -25,7 +25,10 @@ class TunnelEndRaceTest {
                     DeferringLock lock = new DeferringLock();
                     TunnelEnd end =
                             new TunnelEnd(
-                                    1, lock, new Inbox(new Inbox.Total(), 1), Optional.empty());
+                                    1,
+                                    lock,
+                                    new TunnelInbox(new TunnelInbox.Total(), 1),
+                                    Optional.empty());
                     RecordingListener recorder = new RecordingListener();
                     end.start(recorder);
                     concurrently(

@@ -12,7 +12,7 @@ import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.placement.LocalReplicas;
 import io.quorate.server.audit.AuditWriter;
 import io.quorate.server.backup.NodeBackups;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.catalog.SavedCatalog;
 import io.quorate.server.config.NodeConfig;
@@ -62,7 +62,7 @@ public final class SimulatedNode {
     private final Scheduler scheduler;
     private final StoredState state;
     private KvReplica ofDefault;
-    private Catalog catalog;
+    private LocalCatalog catalog;
     private ReplicaReports reports;
     private NamespaceHost namespaces;
 
@@ -129,7 +129,8 @@ public final class SimulatedNode {
                 new KvReplica(state, new Consensus(engine, Optional.empty(), () -> {}, () -> {}));
         servePeers(ofDefault);
         catalog =
-                services.add(new Catalog(ofDefault.group(), ofDefault.versions(), Optional::empty));
+                services.add(
+                        new LocalCatalog(ofDefault.group(), ofDefault.versions(), Optional::empty));
         reports = new ReplicaReports(config.self(), ofDefault.peers());
         SavedCatalog saved = services.add(new SavedCatalog(config, catalog, scheduler));
         namespaces =
@@ -192,7 +193,7 @@ public final class SimulatedNode {
         return ofDefault;
     }
 
-    public Catalog catalog() {
+    public LocalCatalog catalog() {
         return catalog;
     }
 

@@ -13,7 +13,7 @@ import io.quorate.api.support.DurableFiles;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.node.NestedNode;
-import io.quorate.server.catalog.Catalog;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.frontend.PortSharer;
 import io.quorate.server.namespace.SimulatedNode;
 import io.quorate.server.placement.NamespaceEdits;
@@ -127,7 +127,7 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
         return hasStarted && !isEnding && !host.isDead();
     }
 
-    Catalog catalog() {
+    LocalCatalog catalog() {
         return server.catalog();
     }
 

@@ -11,8 +11,8 @@ import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
-import io.quorate.server.digest.Digests;
 import io.quorate.server.digest.DivergenceMonitor;
+import io.quorate.server.digest.LatestDigests;
 import io.quorate.server.group.KvGroup;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimServer;
@@ -29,7 +29,7 @@ final class ServerNode implements SimServer.Instance {
     private final ServerWorld world;
     private final SimHost host;
     private final VersionedStore store;
-    private final Digests digests;
+    private final LatestDigests digests;
     private final boolean isUpgraded;
     private SimulatedServer server;
     private ConsensusEngine engine;
@@ -40,7 +40,7 @@ final class ServerNode implements SimServer.Instance {
         this.store = store;
         this.isUpgraded = isUpgraded;
         this.digests =
-                new Digests(
+                new LatestDigests(
                         SimulatedServer.config(host),
                         store,
                         Runnable::run,

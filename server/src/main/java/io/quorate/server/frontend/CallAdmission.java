@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param forwards whether this node forwards the calls of clients, instead of redirecting them
  */
-record Admission(
+record CallAdmission(
         String protocol,
         Gate gate,
         CallPaths.CallPath path,

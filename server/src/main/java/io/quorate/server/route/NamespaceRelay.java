@@ -26,14 +26,14 @@ import java.util.function.BooleanSupplier;
  */
 @Singleton
 @Replicated
-final class Relay implements NodeService {
+final class NamespaceRelay implements NodeService {
     private final NodeId self;
     private final ServedReplicas replicas;
     private final RelayTargets targets;
     private final Scheduler scheduler;
     private final Tunnels tunnels;
 
-    Relay(
+    NamespaceRelay(
             NodeConfig config,
             Transport transport,
             PeerDirectory peers,

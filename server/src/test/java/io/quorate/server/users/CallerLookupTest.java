@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class CallersTest {
+class CallerLookupTest {
 
     private static final Instant NOW = Instant.ofEpochMilli(1_000);
 
@@ -31,7 +31,7 @@ class CallersTest {
     private Optional<Supplier<Users>> file = Optional.empty();
 
     private Rights identify(@Nullable String token, @Nullable String subject) {
-        return new Callers(file, () -> new UserIndex(editor.table()), () -> NOW)
+        return new CallerLookup(file, () -> new UserIndex(editor.table()), () -> NOW)
                 .identify(
                         new Caller(
                                 Optional.empty(),
@@ -65,8 +65,8 @@ class CallersTest {
     @Test
     void eachLoadOfTheFileIsCountedAtOnce() {
         Users[] loaded = {UsersText.read("")};
-        Callers callers =
-                new Callers(Optional.of(() -> loaded[0]), () -> UserIndex.EMPTY, () -> NOW);
+        CallerLookup callers =
+                new CallerLookup(Optional.of(() -> loaded[0]), () -> UserIndex.EMPTY, () -> NOW);
         long first = callers.fileLoads();
         assertThat(callers.fileLoads()).isEqualTo(first);
         loaded[0] = UsersText.read("");

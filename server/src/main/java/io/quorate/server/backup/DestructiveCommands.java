@@ -17,10 +17,10 @@ import java.util.List;
  * Finds the requests in a logged command that delete or replace many keys at once. It has no state,
  * so it also finds those that were refused, or had nothing to delete. Thread-safe.
  */
-public final class DestructiveRequests implements KvCommand.Action.Handler<List<String>> {
+public final class DestructiveCommands implements KvCommand.Action.Handler<List<String>> {
     private final Programs programs;
 
-    public DestructiveRequests(Programs programs) {
+    public DestructiveCommands(Programs programs) {
         this.programs = programs;
     }
 

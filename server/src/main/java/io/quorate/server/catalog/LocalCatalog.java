@@ -38,9 +38,9 @@ import org.slf4j.LoggerFactory;
  */
 @Singleton
 @Replicated
-public final class Catalog implements NodeService, NodeInfoPart {
+public final class LocalCatalog implements NodeService, NodeInfoPart {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Catalog.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LocalCatalog.class);
 
     private record Copy(NamespaceCatalog catalog, Map<String, Namespace> byName) {
         Copy(NamespaceCatalog catalog) {
@@ -69,14 +69,15 @@ public final class Catalog implements NodeService, NodeInfoPart {
     private volatile boolean hasPeerReported;
 
     @Inject
-    Catalog(KvGroup group, VersionedStore store, EngineReport report) {
+    LocalCatalog(KvGroup group, VersionedStore store, EngineReport report) {
         this(group, store, report::missingVoters);
     }
 
     /**
      * @param whyNobodyLeads explains the lack of a leader, for errors
      */
-    public Catalog(KvGroup group, VersionedStore store, Supplier<Optional<String>> whyNobodyLeads) {
+    public LocalCatalog(
+            KvGroup group, VersionedStore store, Supplier<Optional<String>> whyNobodyLeads) {
         this.feed = new RecordFeed(Features.CATALOG_PROGRAM, group, store, this::onApplied);
         this.calls = new RecordCalls(Features.CATALOG_PROGRAM, group, whyNobodyLeads);
         this.edits = new CatalogEdits(this::read, this::write);

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * then by its stored users, and last as operators of {@code default}. If a caller sends a token,
  * its certificate is ignored. Thread-safe.
  */
-public final class Callers {
+public final class CallerLookup {
 
     private static final Rights STRANGER =
             Rights.ofRole("an unknown caller", KvRole.MONITOR).asTenant();
@@ -40,27 +40,27 @@ public final class Callers {
     private final Optional<? extends Supplier<Users>> file;
     private final Supplier<UserIndex> stored;
     private final Supplier<Instant> clock;
-    private final Prefixes prefixes;
+    private final CredentialPrefixes prefixes;
 
     /** The callers of {@code default}; null if these are they. */
-    private final @Nullable Callers cluster;
+    private final @Nullable CallerLookup cluster;
 
     private volatile @Nullable FileLoad lastLoad;
 
     /** Creates the callers of a cluster without further namespaces. */
-    public Callers(
+    public CallerLookup(
             Optional<? extends Supplier<Users>> file,
             Supplier<UserIndex> stored,
             Supplier<Instant> clock) {
-        this(file, stored, clock, Prefixes.NONE, null);
+        this(file, stored, clock, CredentialPrefixes.NONE, null);
     }
 
-    private Callers(
+    private CallerLookup(
             Optional<? extends Supplier<Users>> file,
             Supplier<UserIndex> stored,
             Supplier<Instant> clock,
-            Prefixes prefixes,
-            @Nullable Callers cluster) {
+            CredentialPrefixes prefixes,
+            @Nullable CallerLookup cluster) {
         this.file = file;
         this.stored = stored;
         this.clock = clock;
@@ -69,22 +69,22 @@ public final class Callers {
     }
 
     /** The callers of {@code default}, in a cluster that may have further namespaces. */
-    Callers besideNamespaces(BooleanSupplier areInUse, BooleanSupplier anyRequiresLogin) {
-        return new Callers(
+    CallerLookup besideNamespaces(BooleanSupplier areInUse, BooleanSupplier anyRequiresLogin) {
+        return new CallerLookup(
                 file,
                 stored,
                 clock,
-                new Prefixes(Optional.empty(), areInUse, anyRequiresLogin),
+                new CredentialPrefixes(Optional.empty(), areInUse, anyRequiresLogin),
                 null);
     }
 
     /** The callers of a further namespace, given those of {@code default}. */
-    Callers inNamespace(String name, Supplier<UserIndex> users) {
-        return new Callers(
+    CallerLookup inNamespace(String name, Supplier<UserIndex> users) {
+        return new CallerLookup(
                 file,
                 users,
                 clock,
-                new Prefixes(Optional.of(name), () -> true, prefixes.areRequired()),
+                new CredentialPrefixes(Optional.of(name), () -> true, prefixes.areRequired()),
                 this);
     }
 
@@ -102,7 +102,7 @@ public final class Callers {
         return prefixes.own();
     }
 
-    Prefixes prefixes() {
+    CredentialPrefixes prefixes() {
         return prefixes;
     }
 
@@ -227,7 +227,7 @@ public final class Callers {
         if (!isDefault && !ignoresTokens()) {
             return stored.get().withAnyPassword(user).map(rights -> UserIndex.ANY_PASSWORD + user);
         }
-        boolean hasToken = Prefixes.isOnToken(password);
+        boolean hasToken = CredentialPrefixes.isOnToken(password);
         boolean looksForeign =
                 prefixes.looksForeign(user)
                         || (prefixes.looksForeign(password)

@@ -7,9 +7,9 @@ import io.quorate.kv.protocol.access.Requester;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class RefusalsTest {
+class RefusalCountsTest {
 
-    private final Refusals refusals = new Refusals();
+    private final RefusalCounts refusals = new RefusalCounts();
 
     private boolean refuse(int port, String key) {
         return refusals.add(
@@ -32,10 +32,10 @@ class RefusalsTest {
     @Test
     void floodOfKindsIsCountedAndNotWritten() {
         assertThat(IntStream.range(0, 1_000).filter(key -> refuse(1, "k" + key)))
-                .hasSize(Refusals.LINES_PER_PERIOD);
-        assertThat(refusals.endPeriod().others()).isEqualTo(1_000 - Refusals.LINES_PER_PERIOD);
+                .hasSize(RefusalCounts.LINES_PER_PERIOD);
+        assertThat(refusals.endPeriod().others()).isEqualTo(1_000 - RefusalCounts.LINES_PER_PERIOD);
         assertThat(refusals.newestFirst())
-                .hasSize(Refusals.KINDS_MAX)
+                .hasSize(RefusalCounts.KINDS_MAX)
                 .first()
                 .extracting(Refusal::object)
                 .isEqualTo("k999");

@@ -6,7 +6,7 @@ import io.quorate.api.Member;
 import java.util.Optional;
 
 /** Finds out whether another node leads. On the leader, that costs one volatile read. */
-final class Leadership {
+final class LeaderLookup {
     private final ConsensusEngine engine;
 
     /**
@@ -14,7 +14,7 @@ final class Leadership {
      */
     private volatile boolean leads;
 
-    Leadership(ConsensusEngine engine) {
+    LeaderLookup(ConsensusEngine engine) {
         this.engine = engine;
         // A standalone engine leads from the start, and sends no event for that.
         this.leads = engine.status().leading();

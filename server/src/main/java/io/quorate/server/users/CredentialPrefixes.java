@@ -17,9 +17,11 @@ import java.util.function.BooleanSupplier;
  * @param areRequired whether a further namespace requires a login, so that an unknown name may be
  *     one of its users without the prefix
  */
-record Prefixes(Optional<String> own, BooleanSupplier areInUse, BooleanSupplier areRequired) {
+record CredentialPrefixes(
+        Optional<String> own, BooleanSupplier areInUse, BooleanSupplier areRequired) {
 
-    static final Prefixes NONE = new Prefixes(Optional.empty(), () -> false, () -> false);
+    static final CredentialPrefixes NONE =
+            new CredentialPrefixes(Optional.empty(), () -> false, () -> false);
 
     /** Whether a token has a form that only namespaces give out: a prefix, and then a token. */
     static boolean isOnToken(String token) {

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /** The latest digests of this replica's state. A standalone node takes none. */
-public final class Digests implements NodeInfoPart {
+public final class LatestDigests implements NodeInfoPart {
 
     private static final long WAIT_MILLIS_MAX = 3_000;
 
@@ -28,7 +28,7 @@ public final class Digests implements NodeInfoPart {
     private final VersionedStore store;
     private final Scheduler scheduler;
 
-    public Digests(
+    public LatestDigests(
             NodeConfig config, VersionedStore store, Executor executor, Scheduler scheduler) {
         this.requested = new RequestedDigests(store::view, executor);
         this.store = store;

@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.Optional;
 
 /** The messages that one end of a tunnel has yet to send, and its credit for them. */
-final class Outbox {
+final class TunnelOutbox {
     /** The credit with which a tunnel begins. */
     static final int WINDOW_BYTES = 256 << 10;
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * The pieces that one end of a tunnel has received and not delivered, and the credit that it owes.
  */
-final class Inbox {
+final class TunnelInbox {
     /** The bytes in all inboxes of a node. */
     static final class Total {
         static final long BYTES_MAX = 64 << 20;
@@ -39,7 +39,7 @@ final class Inbox {
     private ByteString begun = ByteString.EMPTY;
     private int owed;
 
-    Inbox(Total total, long namespace) {
+    TunnelInbox(Total total, long namespace) {
         this.total = total;
         this.namespace = namespace;
     }
@@ -51,7 +51,7 @@ final class Inbox {
 
     void add(Frame piece) {
         pieces.add(piece);
-        total.add(namespace, Outbox.costOf(piece));
+        total.add(namespace, TunnelOutbox.costOf(piece));
     }
 
     boolean isEmpty() {
@@ -65,7 +65,7 @@ final class Inbox {
     Optional<ByteString> take() {
         while (!pieces.isEmpty()) {
             Frame piece = remove();
-            begun = begun.concat(Outbox.bytesOf(piece));
+            begun = begun.concat(TunnelOutbox.bytesOf(piece));
             if (piece.hasLastPiece()) {
                 ByteString whole = begun;
                 begun = ByteString.EMPTY;
@@ -77,8 +77,8 @@ final class Inbox {
 
     private Frame remove() {
         Frame piece = pieces.remove();
-        total.add(namespace, -Outbox.costOf(piece));
-        owed += Outbox.costOf(piece);
+        total.add(namespace, -TunnelOutbox.costOf(piece));
+        owed += TunnelOutbox.costOf(piece);
         return piece;
     }
 
@@ -90,7 +90,7 @@ final class Inbox {
     }
 
     boolean owesCredit() {
-        return owed >= Outbox.WINDOW_BYTES / 4;
+        return owed >= TunnelOutbox.WINDOW_BYTES / 4;
     }
 
     int takeCredit() {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Assembles the status of this node from its {@link StatusPart}s. */
-public final class NodeStatus {
+public final class StatusAssembler {
     private final NodeConfig config;
     private final List<StatusPart> parts = new CopyOnWriteArrayList<>();
     private final List<StatusPart> last;
@@ -17,7 +17,7 @@ public final class NodeStatus {
     /**
      * @param last the parts that come after all that are added
      */
-    public NodeStatus(NodeConfig config, StatusPart first, List<StatusPart> last) {
+    public StatusAssembler(NodeConfig config, StatusPart first, List<StatusPart> last) {
         this.config = config;
         this.last = last;
         parts.add(first);

@@ -8,14 +8,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Transfers leadership away from a node that is about to stop. */
-public final class Handover {
+public final class LeadershipHandover {
 
     /** The longest time that a stopping node waits for its leadership transfer. */
     public static final int SECONDS_MAX = 3;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Handover.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LeadershipHandover.class);
 
-    private Handover() {}
+    private LeadershipHandover() {}
 
     /**
      * If this node leads, transfers leadership to any voter, and waits up to {@value #SECONDS_MAX}

@@ -20,13 +20,13 @@ import org.slf4j.LoggerFactory;
  * Finds the request in a command that took long to apply, and adds it to the slow log of its
  * protocol. A native request gets the command and key that {@link NativeRequest} gives it.
  */
-final class Culprits {
+final class SlowCommands {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Culprits.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SlowCommands.class);
 
     private final Map<String, RequestMeter> meters;
 
-    Culprits(Map<String, RequestMeter> meters) {
+    SlowCommands(Map<String, RequestMeter> meters) {
         this.meters = meters;
     }
 

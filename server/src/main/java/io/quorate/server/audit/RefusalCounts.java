@@ -13,7 +13,7 @@ import java.util.Map;
  * Counts refused requests by kind, and hands out a bounded number of them for each period. So
  * nobody can push other records out of the audit log by being refused. Thread-safe.
  */
-final class Refusals {
+final class RefusalCounts {
 
     static final int KINDS_MAX = 128;
     static final int LINES_PER_PERIOD = 20;

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * Finds a node that takes a tunnel. It tries all targets in a round, and begins one for each tick.
  */
-final class Search {
+final class TunnelSearch {
     private static final int ROUNDS_MAX = 20;
 
     private final Tunnels tunnels;
@@ -20,7 +20,7 @@ final class Search {
     private int rounds;
     private String problem = "no node with a replica is reachable";
 
-    Search(Tunnels tunnels, Tunnels.Route route) {
+    TunnelSearch(Tunnels tunnels, Tunnels.Route route) {
         this.tunnels = tunnels;
         this.route = route;
     }

@@ -24,9 +24,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Converts clients' requests to commands and simulated faults. */
-public final class Commands {
+public final class CommandConversion {
 
-    private Commands() {}
+    private CommandConversion() {}
 
     /**
      * The command of a request.
@@ -83,7 +83,8 @@ public final class Commands {
 
     static ProgramCall call(io.quorate.kv.v1.ProgramCall call) {
         return new ProgramCall(
-                call.getProgram(), call.getArgumentsList().stream().map(Commands::bytes).toList());
+                call.getProgram(),
+                call.getArgumentsList().stream().map(CommandConversion::bytes).toList());
     }
 
     /** The session that a request belongs to. */
@@ -106,7 +107,7 @@ public final class Commands {
                         : OptionalLong.empty(),
                 ranges(commit.getReadsList()),
                 ranges(commit.getWriteConflictsList()),
-                commit.getMutationsList().stream().map(Commands::mutation).toList());
+                commit.getMutationsList().stream().map(CommandConversion::mutation).toList());
     }
 
     private static List<KeyRange> ranges(List<io.quorate.kv.v1.KeyRange> messages) {
