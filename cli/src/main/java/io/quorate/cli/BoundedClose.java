@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.cli.command.DaemonThreads;
+import io.quorate.cli.command.BackgroundTasks;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +33,7 @@ final class BoundedClose {
     private synchronized CompletableFuture<Boolean> start() {
         if (closed == null) {
             closed =
-                    CompletableFuture.runAsync(close, DaemonThreads.named("close"))
+                    CompletableFuture.runAsync(close, BackgroundTasks.named("close"))
                             .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                             .handle(
                                     (done, failure) -> {

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.cli.command.DaemonThreads;
+import io.quorate.cli.command.BackgroundTasks;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvProtocol;
 import java.util.Set;
@@ -21,7 +21,7 @@ final class ClientPreload {
     }
 
     static void start() {
-        DaemonThreads.named("preload").execute(ClientPreload::load);
+        BackgroundTasks.named("preload").execute(ClientPreload::load);
     }
 
     private static void load() {

@@ -2,7 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
-import io.quorate.cli.command.DaemonThreads;
+import io.quorate.cli.command.BackgroundTasks;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.StandardOutput;
 import io.quorate.cli.local.ClusterFolder;
@@ -112,7 +112,7 @@ final class TrainingRun {
             };
             exits.add(
                     CompletableFuture.runAsync(
-                            () -> Main.run(out, out, words), DaemonThreads.named("serve")));
+                            () -> Main.run(out, out, words), BackgroundTasks.named("serve")));
         }
         boolean serves =
                 Deadline.after(START_TIMEOUT)

@@ -7,7 +7,7 @@ import io.quorate.kv.client.KvAdmin;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/** The options {@code --wait} and {@code --no-wait}, for a {@link CatchUp}. */
+/** The options {@code --wait} and {@code --no-wait}, for a {@link LearnerWait}. */
 final class CatchUpOptions {
 
     @Option(
@@ -36,6 +36,6 @@ final class CatchUpOptions {
             command.given().ignore("with --no-wait", "--wait");
             return;
         }
-        new CatchUp(command, timeout).await(admin, node, "nothing was changed", () -> {});
+        new LearnerWait(command, timeout).await(admin, node, "nothing was changed", () -> {});
     }
 }

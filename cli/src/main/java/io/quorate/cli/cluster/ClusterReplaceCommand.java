@@ -74,7 +74,7 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
                 ManagedNodes.of(this, spec)
                         .filter(nodes -> nodes.members().table(node).isPresent());
         boolean staysLearner = learner || (!votes && managed.filter(isLearner(node)).isPresent());
-        boolean isLost = !CatchUp.answers(admin, node);
+        boolean isLost = !LearnerWait.answers(admin, node);
         NamespaceLog log = FurtherNamespaces.logOf(admin, node);
         boolean hasLostLog = !isLost && log.getLost();
         FurtherNamespaces namespaces = new FurtherNamespaces(endpoints(), err());
@@ -103,7 +103,7 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
                     "runs and has its data; nothing was changed. To replace it, stop it first",
                     admin.members());
         }
-        new CatchUp(this, timeout, isLost)
+        new LearnerWait(this, timeout, isLost)
                 .await(
                         admin,
                         node,

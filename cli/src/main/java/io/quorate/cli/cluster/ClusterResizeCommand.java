@@ -113,7 +113,7 @@ final class ClusterResizeCommand extends ClusterCommand implements Endpoints.Who
         NodeId node = nodes.members().next(members);
         nodes.members().set(node, Mark.JOINING);
         nodes.add(admin, node, "", "", OptionalLong.empty());
-        new CatchUp(this, timeout)
+        new LearnerWait(this, timeout)
                 .await(
                         admin,
                         node,
@@ -136,7 +136,7 @@ final class ClusterResizeCommand extends ClusterCommand implements Endpoints.Who
         for (NodeId node : highestFirst) {
             // Prefer to remove a node that is down. A new leader may not have heard from a running
             // node yet, so wait for an answer before treating the node as down.
-            if (!CatchUp.isInContact(members, node) && !CatchUp.answers(admin, node)) {
+            if (!LearnerWait.isInContact(members, node) && !LearnerWait.answers(admin, node)) {
                 return node;
             }
         }

@@ -1,7 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.api.support.FutureFailure;
-import io.quorate.cli.command.DaemonThreads;
+import io.quorate.cli.command.BackgroundTasks;
 import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.SharedTimeout;
 import io.quorate.kv.client.KvClient;
@@ -36,7 +36,7 @@ final class StatusRound implements AutoCloseable {
      */
     private static final Duration FRESH = Duration.ofSeconds(1);
 
-    private static final Executor DIAGNOSES = DaemonThreads.named("diagnose");
+    private static final Executor DIAGNOSES = BackgroundTasks.named("diagnose");
 
     private final KvClientConfig config;
     private final StatusRequest.Builder request = StatusRequest.newBuilder();

@@ -7,8 +7,8 @@
  *   <li>Status: {@code StatusRound} collects the {@link NodeReplies}, and {@code StatusText} and
  *       {@code LinkTable} print them. {@link TopCommand} prints the tables of {@code TopText}.
  *   <li>Members: {@code MemberChangeCommand}, {@code ClusterAddCommand}, {@code
- *       ClusterReplaceCommand}, {@code ClusterResizeCommand}, {@code CatchUp}. {@code ManagedNodes}
- *       starts and stops those of a local cluster.
+ *       ClusterReplaceCommand}, {@code ClusterResizeCommand}, {@code LearnerWait}. {@code
+ *       ManagedNodes} starts and stops those of a local cluster.
  *   <li>Whether nodes may stop: {@code ClusterMayStopCommand}, {@code StopVerdict}.
  *   <li>The engine: {@code ClusterSwitchEngineCommand}, {@code EngineText}.
  *   <li>Backups: {@code ClusterBackupCommand}, {@code ArchiveCommand}, {@code

@@ -29,7 +29,7 @@ final class ConnectionDiagnosis {
 
     private static final KvTls DEFAULT_TRUST =
             new KvTls(Optional.empty(), Optional.empty(), Optional.empty());
-    private static final Executor PROBES = DaemonThreads.named("probe");
+    private static final Executor PROBES = BackgroundTasks.named("probe");
 
     private final KvClientConfig config;
     private final Map<Cause, List<String>> endpoints = new EnumMap<>(Cause.class);

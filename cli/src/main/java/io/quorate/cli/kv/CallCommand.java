@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
             "  quorate kv call rate-limit alice 10 60000",
             "  quorate kv call --read-only ttl left default session-7 --json"
         })
-@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
-final class CallCommand extends KvCommand {
+@Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
+final class CallCommand extends KvSubcommand {
 
     @Parameters(index = "0", paramLabel = "PROGRAM")
     private String program = "";

@@ -1,6 +1,6 @@
 package io.quorate.cli.kv;
 
-import io.quorate.cli.command.DaemonThreads;
+import io.quorate.cli.command.BackgroundTasks;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -18,7 +18,7 @@ final class ClosedPipeWatcher implements AutoCloseable {
     static ClosedPipeWatcher of(BooleanSupplier hasReader) {
         ClosedPipeWatcher watch = new ClosedPipeWatcher();
         Thread worker = Thread.currentThread();
-        DaemonThreads.named("pipe-watcher").execute(() -> watch.await(hasReader, worker));
+        BackgroundTasks.named("pipe-watcher").execute(() -> watch.await(hasReader, worker));
         return watch;
     }
 

@@ -33,8 +33,8 @@ import picocli.CommandLine.Parameters;
                     + " escapes \\n, \\t, \\\" and \\\\, and \\xHH for any byte. # begins a comment."
         },
         footer = "  quorate kv commit transfer.txt --json")
-@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
-final class CommitCommand extends KvCommand {
+@Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
+final class CommitCommand extends KvSubcommand {
 
     @Parameters(index = "0", paramLabel = "FILE")
     private Path file = Path.of("");

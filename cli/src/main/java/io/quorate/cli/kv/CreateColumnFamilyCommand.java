@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
         name = "create-cf",
         description = "Creates a column family.",
         footer = "  quorate kv create-cf users")
-final class CreateColumnFamilyCommand extends KvCommand {
+final class CreateColumnFamilyCommand extends KvSubcommand {
 
     @Parameters(index = "0", paramLabel = "NAME")
     private String name = "";

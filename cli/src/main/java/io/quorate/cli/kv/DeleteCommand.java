@@ -10,8 +10,8 @@ import picocli.CommandLine.Parameters;
         name = "delete",
         description = "Removes a key, whether or not it exists.",
         footer = "  quorate kv delete greeting")
-@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
-final class DeleteCommand extends KvCommand {
+@Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
+final class DeleteCommand extends KvSubcommand {
 
     @Parameters(index = "0", paramLabel = "KEY")
     private String key = "";

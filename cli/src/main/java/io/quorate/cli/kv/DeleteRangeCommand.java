@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
             "  quorate kv delete-range user-a user-b",
             "  quorate kv delete-range --all --in-parts"
         })
-@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
-final class DeleteRangeCommand extends KvCommand {
+@Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
+final class DeleteRangeCommand extends KvSubcommand {
 
     @Parameters(index = "0", paramLabel = "BEGIN", arity = "0..1")
     private @Nullable String begin;

@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
         name = "drop-cf",
         description = "Removes a column family with all its keys.",
         footer = "  quorate kv drop-cf users")
-final class DropColumnFamilyCommand extends KvCommand {
+final class DropColumnFamilyCommand extends KvSubcommand {
 
     @Parameters(index = "0", paramLabel = "NAME")
     private String name = "";

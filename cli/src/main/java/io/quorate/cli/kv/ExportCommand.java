@@ -45,8 +45,8 @@ import picocli.CommandLine.Parameters;
             "  quorate kv export all.jsonl",
             "  quorate kv export --prefix user- | gzip > users.jsonl.gz"
         })
-@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
-final class ExportCommand extends KvCommand {
+@Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
+final class ExportCommand extends KvSubcommand {
 
     /** How many entries are written between two checks for a closed output. */
     private static final int CHECKED_ENTRIES = 1_000;

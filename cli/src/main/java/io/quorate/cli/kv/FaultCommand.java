@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "  quorate kv fault timeout --on commit --probability 0.1 --duration 60",
             "  quorate kv fault timeout --on commit --probability 0"
         })
-final class FaultCommand extends KvCommand {
+final class FaultCommand extends KvSubcommand {
 
     @Parameters(index = "0", paramLabel = "KIND")
     private String kind = "";

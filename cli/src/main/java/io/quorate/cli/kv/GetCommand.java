@@ -31,8 +31,8 @@ import picocli.CommandLine.Parameters;
             "  quorate kv get alice bob",
             "  quorate kv get --prefix user-"
         })
-@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
-final class GetCommand extends KvCommand {
+@Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
+final class GetCommand extends KvSubcommand {
 
     @Parameters(paramLabel = "KEY", arity = "1..*")
     private List<String> keys = new ArrayList<>();

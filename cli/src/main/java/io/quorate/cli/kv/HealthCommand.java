@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
                 "Shows the health of the cluster, and which members are up; exit code 1 if "
                         + "it does not serve, and 6 if it does not answer.",
         footer = "  quorate kv health --json")
-final class HealthCommand extends KvCommand {
+final class HealthCommand extends KvSubcommand {
 
     private static final Set<String> LEADERLESS =
             Set.of(KvErrorCode.NOT_LEADER, KvErrorCode.NO_QUORUM);

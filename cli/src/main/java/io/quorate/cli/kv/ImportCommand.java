@@ -34,8 +34,8 @@ import picocli.CommandLine.Parameters;
             "  quorate kv import users.jsonl --cf staging",
             "  gunzip < users.jsonl.gz | quorate kv import --stdin"
         })
-@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY})
-final class ImportCommand extends KvCommand {
+@Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY})
+final class ImportCommand extends KvSubcommand {
 
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "The file to import.")
     private @Nullable Path file;

@@ -56,14 +56,14 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
     @Mixin private Endpoints endpoints = new Endpoints();
 
     @Option(
-            names = KvCommand.FAMILY,
+            names = KvSubcommand.FAMILY,
             paramLabel = "NAME",
             scope = ScopeType.INHERIT,
             description = "The column family (default: ${DEFAULT-VALUE}).")
     private String columnFamily = KvStore.DEFAULT_COLUMN_FAMILY;
 
     @Option(
-            names = KvCommand.HEX,
+            names = KvSubcommand.HEX,
             scope = ScopeType.INHERIT,
             description = "Keys and values are given and shown as hexadecimal digits.")
     private boolean hex;
@@ -163,7 +163,7 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
 
     /** Whether {@code --cf} was given. */
     boolean isFamilyGiven() {
-        return given().has(KvCommand.FAMILY);
+        return given().has(KvSubcommand.FAMILY);
     }
 
     /**

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
         name = "list-cf",
         description = "Shows the column families.",
         footer = "  quorate kv list-cf")
-final class ListColumnFamiliesCommand extends KvCommand {
+final class ListColumnFamiliesCommand extends KvSubcommand {
 
     @Override
     public Integer call() {

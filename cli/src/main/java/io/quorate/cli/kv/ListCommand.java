@@ -11,8 +11,8 @@ import picocli.CommandLine.Parameters;
         name = "list",
         description = "Shows the keys that start with a prefix, all if none is given.",
         footer = "  quorate kv list user- --limit 10")
-@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
-final class ListCommand extends KvCommand {
+@Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
+final class ListCommand extends KvSubcommand {
 
     @Parameters(index = "0", paramLabel = "PREFIX", arity = "0..1")
     private String prefix = "";

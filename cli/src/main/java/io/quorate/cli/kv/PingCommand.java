@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
         name = "ping",
         description = "Measures the round-trip time to a node.",
         footer = "  quorate kv ping --json")
-final class PingCommand extends KvCommand {
+final class PingCommand extends KvSubcommand {
 
     @Override
     public Integer call() {

@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
             "  quorate kv put logo --from-file logo.png",
             "  date | quorate kv put now --stdin"
         })
-@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
-final class PutCommand extends KvCommand {
+@Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
+final class PutCommand extends KvSubcommand {
 
     /** The limit for reading a value: larger than any request that a server accepts. */
     private static final int BYTES_MAX = 64 << 20;

@@ -16,8 +16,8 @@ import picocli.CommandLine.Parameters;
             "  quorate kv range a z --limit 10 --reverse",
             "  quorate kv range --limit 0 --json"
         })
-@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
-final class RangeCommand extends KvCommand {
+@Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
+final class RangeCommand extends KvSubcommand {
 
     @Parameters(index = "0", paramLabel = "BEGIN", arity = "0..1")
     private String begin = "";

@@ -23,8 +23,8 @@ import picocli.CommandLine.Command;
             "  quorate kv shell --cf users --endpoints localhost:50051,localhost:50052",
             "  printf 'begin\\nput a 1\\nput b 2\\ncommit\\n' | quorate kv shell"
         })
-@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
-final class ShellCommand extends KvCommand {
+@Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
+final class ShellCommand extends KvSubcommand {
 
     @Override
     public Integer call() throws IOException {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
         description =
                 "Shows the size of one namespace at the node, and its transactions since the start.",
         footer = "  quorate kv stats --json")
-final class StatsCommand extends KvCommand {
+final class StatsCommand extends KvSubcommand {
 
     @Override
     public Integer call() {

@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
         name = "ttl",
         description = "Shows the time that a key has left; exit code 1 if it does not exist.",
         footer = {"  quorate kv ttl session-7", "  quorate kv ttl session-7 --json"})
-@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
-final class TimeToLiveCommand extends KvCommand {
+@Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
+final class TimeToLiveCommand extends KvSubcommand {
 
     @Parameters(paramLabel = "KEY")
     private String key = "";

@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
                     + " changes are no longer kept."
         },
         footer = "  quorate kv watch user- --from 1 --json")
-@Uses({Uses.CONNECTION, Uses.JSON, KvCommand.FAMILY, KvCommand.HEX})
-final class WatchCommand extends KvCommand {
+@Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
+final class WatchCommand extends KvSubcommand {
 
     @Parameters(index = "0", paramLabel = "PREFIX", arity = "0..1")
     private String prefix = "";

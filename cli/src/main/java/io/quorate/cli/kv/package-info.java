@@ -1,8 +1,8 @@
 /**
  * {@code quorate kv}, with a class for each subcommand, and its interactive shell.
  *
- * <p>Begin at {@link KvCommandGroup}, which names each {@code KvCommand}; {@code GetCommand} is an
- * example.
+ * <p>Begin at {@link KvCommandGroup}, which names each {@code KvSubcommand}; {@code GetCommand} is
+ * an example.
  *
  * <ul>
  *   <li>Writing: {@code SingleWrite}, {@code TransactionFile}, {@code CommitPrinter}, {@code

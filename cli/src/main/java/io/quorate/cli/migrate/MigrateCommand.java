@@ -48,7 +48,7 @@ final class MigrateCommand extends BaseCommand {
     private final MigrationProvider provider;
     private final Endpoints endpoints;
 
-    @Mixin private SourceOptions options = new SourceOptions();
+    @Mixin private MigrationSourceOptions options = new MigrationSourceOptions();
 
     MigrateCommand(MigrationProvider provider, Endpoints endpoints) {
         this.provider = provider;

@@ -74,7 +74,7 @@ final class NamespaceCreateCommand extends NamespaceCommand {
                     "The most that those versions may take (default: 16MiB). It never changes.")
     private @Nullable String historyBytes;
 
-    @Mixin private SourceOptions source = new SourceOptions();
+    @Mixin private InitialStateOptions source = new InitialStateOptions();
     @Mixin private LimitOptions limits = new LimitOptions();
     @Mixin private WaitOptions wait = new WaitOptions(120);
 

@@ -6,7 +6,7 @@
  *
  * <ul>
  *   <li>Creating and changing: {@code NamespaceCreateCommand}, {@code NamespaceUpdateCommand},
- *       {@code LimitOptions}, {@code SourceOptions}, {@code BackupUpload}.
+ *       {@code LimitOptions}, {@code InitialStateOptions}, {@code BackupUpload}.
  *   <li>Moves: {@link MoveOptions}, {@code MoveProgress}, {@link WaitOptions}.
  *   <li>Output: {@code NamespaceText}, {@code PlanText}, {@code Shares}, {@link FurtherNamespaces}.
  * </ul>

@@ -4,7 +4,7 @@ import static io.quorate.kv.KvStore.DEFAULT_COLUMN_FAMILY;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
-import io.quorate.cli.command.DaemonThreads;
+import io.quorate.cli.command.BackgroundTasks;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
@@ -40,7 +40,7 @@ final class NativeTraffic implements Traffic {
                         .map(KvClient::create)
                         .toList();
         this.watch = nodes.get(0).watch(DEFAULT_COLUMN_FAMILY, Bytes.utf8(plan.prefix())).join();
-        DaemonThreads.named("training-watch").execute(this::countEvents);
+        BackgroundTasks.named("training-watch").execute(this::countEvents);
     }
 
     private void countEvents() {

@@ -2,8 +2,8 @@ package io.quorate.cli.training;
 
 import com.google.common.io.Closer;
 import io.quorate.api.HostPort;
+import io.quorate.cli.command.BackgroundTasks;
 import io.quorate.cli.command.CommandRunner;
-import io.quorate.cli.command.DaemonThreads;
 import io.quorate.kv.protocol.traffic.Traffic;
 import io.quorate.kv.protocol.traffic.TrafficPlan;
 import io.quorate.kv.protocol.traffic.TrafficProvider;
@@ -91,7 +91,8 @@ public final class TrainingLoad {
                         int client = i;
                         Runnable steps = () -> drive(name, traffic, client, stepsMin, endNanos);
                         running.add(
-                                CompletableFuture.runAsync(steps, DaemonThreads.named("training")));
+                                CompletableFuture.runAsync(
+                                        steps, BackgroundTasks.named("training")));
                     }
                 });
         running.forEach(CompletableFuture::join);

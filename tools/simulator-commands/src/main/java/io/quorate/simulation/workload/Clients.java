@@ -1,6 +1,6 @@
 package io.quorate.simulation.workload;
 
-import io.quorate.cli.command.DaemonThreads;
+import io.quorate.cli.command.BackgroundTasks;
 import io.quorate.cli.demo.History;
 import io.quorate.cli.demo.History.Transaction;
 import io.quorate.cli.demo.Tally;
@@ -76,7 +76,7 @@ final class Clients {
 
     private void run() throws InterruptedException {
         long began = System.nanoTime();
-        Executor threads = DaemonThreads.named("workload-%d");
+        Executor threads = BackgroundTasks.named("workload-%d");
         for (int i = 0; i < COUNT; i++) {
             threads.execute(this::performAll);
         }

@@ -6,7 +6,7 @@ import picocli.CommandLine.ParentCommand;
 
 /** A subcommand of {@code quorate kv}. It connects and prints through {@link #kv}. */
 @Uses({Uses.CONNECTION, Uses.JSON})
-abstract class KvCommand implements Callable<Integer> {
+abstract class KvSubcommand implements Callable<Integer> {
 
     static final String FAMILY = "--cf";
     static final String HEX = "--hex";

@@ -24,7 +24,7 @@ import java.util.Map;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
-class KvCommandTest extends StandaloneNode {
+class KvSubcommandTest extends StandaloneNode {
 
     @Test
     void standaloneNodeIsHealthyAndAnswers() {

@@ -38,7 +38,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that name the state with which a new namespace begins. */
-final class SourceOptions {
+final class InitialStateOptions {
     private static final String FROM = "--from";
     private static final String FROM_FILE = "--from-file";
     private static final String AT = "--at";

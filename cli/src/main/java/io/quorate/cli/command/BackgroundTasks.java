@@ -5,8 +5,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 
 /** Runs background tasks that must not keep the process alive. */
-public final class DaemonThreads {
-    private DaemonThreads() {}
+public final class BackgroundTasks {
+    private BackgroundTasks() {}
 
     /** An executor that starts a new daemon thread for each task, so tasks may block. */
     public static Executor named(String name) {

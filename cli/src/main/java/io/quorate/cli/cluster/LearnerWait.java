@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Waits for a learner to catch up with the leader. */
-final class CatchUp {
+final class LearnerWait {
 
     private static final long PAUSE_MILLIS = 250;
 
@@ -24,7 +24,7 @@ final class CatchUp {
     private final boolean isRestarted;
     private final ContactWatch contact = newWatch();
 
-    CatchUp(ClusterCommand command, Duration timeout) {
+    LearnerWait(ClusterCommand command, Duration timeout) {
         this(command, timeout, false);
     }
 
@@ -33,7 +33,7 @@ final class CatchUp {
      *     after this object was created, since until then the leader may report the progress of the
      *     old process
      */
-    CatchUp(ClusterCommand command, Duration timeout, boolean isRestarted) {
+    LearnerWait(ClusterCommand command, Duration timeout, boolean isRestarted) {
         this.isRestarted = isRestarted;
         this.command = command;
         this.timeout = timeout;

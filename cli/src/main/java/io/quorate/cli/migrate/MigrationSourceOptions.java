@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that name the source of a migration, and describe how to connect to it. */
-final class SourceOptions {
+final class MigrationSourceOptions {
 
     @Option(
             names = "--from",
