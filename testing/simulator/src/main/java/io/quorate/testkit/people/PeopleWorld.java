@@ -70,7 +70,7 @@ final class PeopleWorld {
     }
 
     SimReport run(Duration turmoil, List<Act> acts) {
-        Operator operator = new Operator(this, acts);
+        SiteOperator operator = new SiteOperator(this, acts);
         fleet.start(nodes);
         operator.start();
         new Clients(this).start();

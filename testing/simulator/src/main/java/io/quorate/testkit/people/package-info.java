@@ -7,7 +7,7 @@
  * <ul>
  *   <li>The machines: {@code Site}, {@code Node}, {@code NodeProcess}, {@code Config}, {@code
  *       Folder}.
- *   <li>The people: {@code Operator}, {@link Act}, {@code Procedure}, {@code Tools}, {@code
+ *   <li>The people: {@code SiteOperator}, {@link Act}, {@code Procedure}, {@code Tools}, {@code
  *       Clients}.
  *   <li>The checks: {@code Lineage}, {@code FoundingCheck}, {@code Recovery}, and the {@code
  *       BlindSpots} that no node can detect.

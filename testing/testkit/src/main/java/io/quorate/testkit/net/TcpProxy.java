@@ -39,7 +39,7 @@ public final class TcpProxy implements AutoCloseable {
     private final InetSocketAddress target;
     private final TrafficShaper toTarget = new TrafficShaper();
     private final TrafficShaper fromTarget = new TrafficShaper();
-    private final Set<Relay> relays = new HashSet<>();
+    private final Set<ProxiedConnection> relays = new HashSet<>();
     private final Thread acceptor;
     private boolean refusing;
     private boolean closed;
@@ -101,7 +101,7 @@ public final class TcpProxy implements AutoCloseable {
 
     /** Resets all connections at both ends. New ones are accepted. */
     public void reset() {
-        for (Relay relay : relays()) {
+        for (ProxiedConnection relay : relays()) {
             relay.reset();
         }
     }
@@ -140,7 +140,7 @@ public final class TcpProxy implements AutoCloseable {
         return direction == Direction.TO_TARGET ? toTarget : fromTarget;
     }
 
-    private synchronized Set<Relay> relays() {
+    private synchronized Set<ProxiedConnection> relays() {
         return Set.copyOf(relays);
     }
 
@@ -158,7 +158,7 @@ public final class TcpProxy implements AutoCloseable {
 
     private void serve(Socket near) throws IOException {
         Socket far = new Socket();
-        Relay relay = new Relay(near, far);
+        ProxiedConnection relay = new ProxiedConnection(near, far);
         synchronized (this) {
             accepted++;
             if (refusing || closed) {
@@ -188,7 +188,7 @@ public final class TcpProxy implements AutoCloseable {
         far.connect(target);
     }
 
-    private synchronized void forget(Relay relay) {
+    private synchronized void forget(ProxiedConnection relay) {
         relays.remove(relay);
     }
 
@@ -203,11 +203,11 @@ public final class TcpProxy implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot close the proxy", e);
         }
-        Set<Relay> last = relays();
-        last.forEach(Relay::reset);
+        Set<ProxiedConnection> last = relays();
+        last.forEach(ProxiedConnection::reset);
         try {
             acceptor.join();
-            for (Relay relay : last) {
+            for (ProxiedConnection relay : last) {
                 relay.join();
             }
         } catch (InterruptedException e) {

@@ -109,7 +109,7 @@ public final class Cluster<N extends ClusterNode> {
     }
 
     private long decided() {
-        return statuses().values().stream().mapToLong(NodeStatus::decided).max().orElse(0);
+        return statuses().values().stream().mapToLong(ReportedStatus::decided).max().orElse(0);
     }
 
     private boolean hasApplied(ClusterNode node, long position) {
@@ -117,21 +117,21 @@ public final class Cluster<N extends ClusterNode> {
     }
 
     /** A node's status; empty if the node was killed or does not respond. */
-    public Optional<NodeStatus> status(ClusterNode node) {
+    public Optional<ReportedStatus> status(ClusterNode node) {
         return requestStatus(node).join();
     }
 
     /** The statuses of the nodes that respond. All are requested at once. */
-    private Map<N, NodeStatus> statuses() {
-        Map<N, CompletableFuture<Optional<NodeStatus>>> requests = new LinkedHashMap<>();
+    private Map<N, ReportedStatus> statuses() {
+        Map<N, CompletableFuture<Optional<ReportedStatus>>> requests = new LinkedHashMap<>();
         nodes.forEach(node -> requests.put(node, requestStatus(node)));
-        Map<N, NodeStatus> statuses = new LinkedHashMap<>();
+        Map<N, ReportedStatus> statuses = new LinkedHashMap<>();
         requests.forEach(
                 (node, request) -> request.join().ifPresent(status -> statuses.put(node, status)));
         return statuses;
     }
 
-    private static CompletableFuture<Optional<NodeStatus>> requestStatus(ClusterNode node) {
+    private static CompletableFuture<Optional<ReportedStatus>> requestStatus(ClusterNode node) {
         return node.process().map(ChildJvm::checkRunning).orElse(true)
                 ? node.status().handle((status, failure) -> Optional.ofNullable(status))
                 : CompletableFuture.completedFuture(Optional.empty());
@@ -146,9 +146,9 @@ public final class Cluster<N extends ClusterNode> {
     }
 
     private Work reportedWork() {
-        Map<N, NodeStatus> statuses = statuses();
+        Map<N, ReportedStatus> statuses = statuses();
         for (N node : nodes) {
-            NodeStatus status = statuses.get(node);
+            ReportedStatus status = statuses.get(node);
             if (status != null) {
                 reported.update(node.id(), status.work());
             } else if (!node.isExternal()) {
@@ -197,7 +197,7 @@ public final class Cluster<N extends ClusterNode> {
     /** The status of every node that responds, in words. */
     public String describe() {
         return statuses().values().stream()
-                .map(NodeStatus::explanation)
+                .map(ReportedStatus::explanation)
                 .collect(Collectors.joining("; "));
     }
 }

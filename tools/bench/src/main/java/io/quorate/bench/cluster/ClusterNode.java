@@ -12,7 +12,7 @@ public interface ClusterNode {
     NodeId id();
 
     /** Requests the node's status. The future fails if the node does not respond in time. */
-    CompletableFuture<NodeStatus> status();
+    CompletableFuture<ReportedStatus> status();
 
     /** The child JVM that runs the node, if there is one. */
     default Optional<ChildJvm> process() {

@@ -44,8 +44,8 @@ public record ServerNode(NodeId id, ChildJvm jvm, KvClient client, FrameClient m
     }
 
     @Override
-    public CompletableFuture<NodeStatus> status() {
-        return client.status(false).thenApply(NodeStatus::of);
+    public CompletableFuture<ReportedStatus> status() {
+        return client.status(false).thenApply(ReportedStatus::of);
     }
 
     @Override

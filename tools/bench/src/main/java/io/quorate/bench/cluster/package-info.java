@@ -6,8 +6,8 @@
  * <ul>
  *   <li>Processes: {@link ChildJvm}, and for key-value servers {@link ServerCluster}, {@link
  *       ServerNode} and {@link ServerMain}.
- *   <li>Costs: {@link CounterSum} adds up those in each {@link NodeStatus}. {@link HandOvers} and
- *       {@link Allocations} read those that the kernel and the JVM count.
+ *   <li>Costs: {@link CounterSum} adds up those in each {@link ReportedStatus}. {@link HandOvers}
+ *       and {@link Allocations} read those that the kernel and the JVM count.
  *   <li>Writes during faults: {@link AuditedLoad}, {@link WriteLog}, {@link Timeline}. {@link
  *       Audit} compares their outcomes with what the nodes store.
  * </ul>

@@ -25,12 +25,12 @@ final class LightLoad implements Target {
      */
     private static final int BYTES_IN_FLIGHT_MAX = 64 << 10;
 
-    private final Replica replica;
+    private final EngineNode replica;
     private final Supplier<Bytes> commands;
     private final Timeline timeline = new Timeline();
     private final AtomicInteger bytesInFlight = new AtomicInteger();
 
-    LightLoad(Replica replica, Supplier<Bytes> commands) {
+    LightLoad(EngineNode replica, Supplier<Bytes> commands) {
         this.replica = replica;
         this.commands = commands;
     }

@@ -17,7 +17,7 @@ import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.TypedStateMachine;
 import io.quorate.api.support.FutureFailure;
-import io.quorate.bench.cluster.NodeStatus;
+import io.quorate.bench.cluster.ReportedStatus;
 import io.quorate.bench.link.RoutedTransport;
 import io.quorate.bench.load.Outcome;
 import io.quorate.bench.load.Threads;
@@ -32,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A replica in this JVM. */
-final class LocalReplica implements Replica {
+final class LocalReplica implements EngineNode {
 
     private final NodeId id;
     private final StateMachine machine;
@@ -92,8 +92,8 @@ final class LocalReplica implements Replica {
     }
 
     @Override
-    public CompletableFuture<NodeStatus> status() {
-        return CompletableFuture.completedFuture(NodeStatus.of(replica));
+    public CompletableFuture<ReportedStatus> status() {
+        return CompletableFuture.completedFuture(ReportedStatus.of(replica));
     }
 
     @Override

@@ -4,7 +4,7 @@ import com.google.common.io.Closer;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.bench.cluster.ChildJvm;
-import io.quorate.bench.cluster.NodeStatus;
+import io.quorate.bench.cluster.ReportedStatus;
 import io.quorate.bench.frame.FrameClient;
 import io.quorate.bench.load.Outcome;
 import io.quorate.bench.load.Work;
@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A replica in a child JVM. The first status request connects to it. */
-final class RemoteReplica implements Replica {
+final class RemoteReplica implements EngineNode {
     private final NodeId id;
     private final ChildJvm jvm;
     private final FrameClient client;
@@ -46,8 +46,8 @@ final class RemoteReplica implements Replica {
     }
 
     @Override
-    public CompletableFuture<NodeStatus> status() {
-        return client.ask(ReplicaMain.STATUS, Bytes.EMPTY, NodeStatus.class);
+    public CompletableFuture<ReportedStatus> status() {
+        return client.ask(ReplicaMain.STATUS, Bytes.EMPTY, ReportedStatus.class);
     }
 
     @Override

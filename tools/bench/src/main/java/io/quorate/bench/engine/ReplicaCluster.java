@@ -24,25 +24,25 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A started cluster of {@link Replica}s, and its commands. */
+/** A started cluster of {@link EngineNode}s, and its commands. */
 final class ReplicaCluster implements Subject {
 
     private static final Duration IN_PROCESS_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration CHILD_JVM_TIMEOUT = Duration.ofSeconds(60);
     private static final int HAND_OVERS_MAX = 10;
 
-    private final Cluster<Replica> cluster;
+    private final Cluster<EngineNode> cluster;
     private final EngineOptions options;
     private final Combination parts;
 
     /** For a size, the source of commands. Those of the user have their own sizes. */
     private final IntFunction<Supplier<Bytes>> commands;
 
-    private @Nullable Replica failed;
+    private @Nullable EngineNode failed;
     private boolean isServing = true;
 
     private ReplicaCluster(
-            Cluster<Replica> cluster,
+            Cluster<EngineNode> cluster,
             EngineOptions options,
             Combination parts,
             IntFunction<Supplier<Bytes>> commands) {
@@ -62,7 +62,7 @@ final class ReplicaCluster implements Subject {
             throws IOException, InterruptedException {
         Path folder = TemporaryFolder.create(options.directory(), closer);
         UserWorkload workload = options.userWorkload();
-        List<Replica> replicas = new ArrayList<>();
+        List<EngineNode> replicas = new ArrayList<>();
         for (ReplicaConfig config :
                 ReplicaConfig.ofCluster(
                         parts,
@@ -77,7 +77,7 @@ final class ReplicaCluster implements Subject {
                             : new RemoteReplica(config, closer));
         }
         Duration timeout = options.isInProcess() ? IN_PROCESS_TIMEOUT : CHILD_JVM_TIMEOUT;
-        Cluster<Replica> cluster = new Cluster<>(parts.toString(), replicas, timeout);
+        Cluster<EngineNode> cluster = new Cluster<>(parts.toString(), replicas, timeout);
         cluster.start();
         if (workload == null) {
             return new ReplicaCluster(cluster, options, parts, size -> () -> Noise.ofSize(size));
@@ -87,7 +87,7 @@ final class ReplicaCluster implements Subject {
     }
 
     @Override
-    public Cluster<Replica> cluster() {
+    public Cluster<EngineNode> cluster() {
         return cluster;
     }
 
@@ -103,7 +103,7 @@ final class ReplicaCluster implements Subject {
         }
         String problem = "it loses the lead again";
         for (int attempt = 0; attempt < HAND_OVERS_MAX; attempt++) {
-            Replica leader = cluster.awaitLeader();
+            EngineNode leader = cluster.awaitLeader();
             if (leader.id().value() == 1) {
                 return;
             }
@@ -115,7 +115,7 @@ final class ReplicaCluster implements Subject {
 
     @Override
     public Optional<Agreement> compareStates() throws InterruptedException {
-        Replica asked =
+        EngineNode asked =
                 failed == null ? cluster.awaitLeader() : ReplicaTarget.after(failed, cluster);
         Agreement agreement = compareStatesAt(asked);
         if (agreement.verdict() == Agreement.Verdict.NOT_COMPARED && isServing) {
@@ -128,7 +128,7 @@ final class ReplicaCluster implements Subject {
         return Optional.of(agreement);
     }
 
-    private Agreement compareStatesAt(Replica asked) throws InterruptedException {
+    private Agreement compareStatesAt(EngineNode asked) throws InterruptedException {
         try {
             return asked.compareStates(failed == null ? 0 : failed.id().value()).get();
         } catch (ExecutionException e) {
@@ -136,13 +136,13 @@ final class ReplicaCluster implements Subject {
         }
     }
 
-    private LightLoad lightLoadAt(Replica replica) {
+    private LightLoad lightLoadAt(EngineNode replica) {
         return new LightLoad(replica, commands.apply(options.workloads().get(0).size()));
     }
 
     @Override
     public double failOver(LeaderFailure failure) throws InterruptedException {
-        Replica leader = cluster.awaitLeader();
+        EngineNode leader = cluster.awaitLeader();
         failed = leader;
         double pause =
                 lightLoadAt(ReplicaTarget.after(leader, cluster))

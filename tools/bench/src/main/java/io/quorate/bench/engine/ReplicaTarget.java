@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  * replica again.
  */
 final class ReplicaTarget extends WorkloadTarget {
-    private final Cluster<Replica> cluster;
+    private final Cluster<EngineNode> cluster;
     private final Supplier<Bytes> commands;
     private final @Nullable Write write;
-    private volatile Replica replica;
+    private volatile EngineNode replica;
 
-    ReplicaTarget(Cluster<Replica> cluster, Workload workload, Supplier<Bytes> commands) {
+    ReplicaTarget(Cluster<EngineNode> cluster, Workload workload, Supplier<Bytes> commands) {
         super(cluster, workload);
         this.cluster = cluster;
         this.commands = commands;
@@ -30,14 +30,14 @@ final class ReplicaTarget extends WorkloadTarget {
     }
 
     /** The replica with the next number. */
-    static Replica after(Replica leader, Cluster<Replica> cluster) {
-        List<Replica> nodes = cluster.nodes();
+    static EngineNode after(EngineNode leader, Cluster<EngineNode> cluster) {
+        List<EngineNode> nodes = cluster.nodes();
         return nodes.get((nodes.indexOf(leader) + 1) % nodes.size());
     }
 
     @Override
     public void awaitReady() throws InterruptedException {
-        Replica leader = cluster.awaitLeader();
+        EngineNode leader = cluster.awaitLeader();
         replica = write == Write.FORWARD ? after(leader, cluster) : leader;
     }
 

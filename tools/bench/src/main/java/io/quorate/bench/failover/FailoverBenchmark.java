@@ -6,7 +6,7 @@ import io.quorate.bench.cluster.AuditedLoad;
 import io.quorate.bench.cluster.AuditedNode;
 import io.quorate.bench.cluster.Cluster;
 import io.quorate.bench.cluster.ClusterNode;
-import io.quorate.bench.cluster.NodeStatus;
+import io.quorate.bench.cluster.ReportedStatus;
 import io.quorate.bench.cluster.Timeline;
 import io.quorate.bench.cluster.WriteLog;
 import io.quorate.bench.load.Outcome;
@@ -123,7 +123,7 @@ final class FailoverBenchmark {
             load.awaitWriteBegunFrom(begin);
             TimeUnit.MILLISECONDS.sleep(Math.max(LEAD_IN_MILLIS, options.warmUp.toMillis()));
             ClusterNode leader = cluster.awaitLeader();
-            long epoch = cluster.status(leader).map(NodeStatus::epoch).orElse(Long.MAX_VALUE);
+            long epoch = cluster.status(leader).map(ReportedStatus::epoch).orElse(Long.MAX_VALUE);
             long killed = System.nanoTime();
             leader.kill();
             long exited = System.nanoTime();
@@ -133,7 +133,7 @@ final class FailoverBenchmark {
             TimeUnit.MILLISECONDS.sleep(LEAD_OUT_MILLIS);
             long catchUpNanos = cluster.restart(leader);
             load.stop();
-            if (cluster.status(successor).map(NodeStatus::epoch).orElse(0L) <= epoch) {
+            if (cluster.status(successor).map(ReportedStatus::epoch).orElse(0L) <= epoch) {
                 return Optional.empty();
             }
             long from = killed - TimeUnit.MILLISECONDS.toNanos(LEAD_IN_MILLIS);

@@ -73,7 +73,7 @@ public final class FrameClient {
 
     private void readResponses(Socket socket, FrameWriter connected) {
         try (socket) {
-            Frame.readAll(socket.getInputStream(), this::receive, connected::flush);
+            BenchFrame.readAll(socket.getInputStream(), this::receive, connected::flush);
         } catch (IOException e) {
             // The child has exited.
         }

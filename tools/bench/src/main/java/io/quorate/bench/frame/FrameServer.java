@@ -56,7 +56,7 @@ public final class FrameServer {
             socket.setTcpNoDelay(true);
             FrameWriter writer = new FrameWriter(socket.getOutputStream());
             Threads.start("bench-responses", () -> writeResponses(writer));
-            Frame.readAll(socket.getInputStream(), this::receive, () -> {});
+            BenchFrame.readAll(socket.getInputStream(), this::receive, () -> {});
         } catch (IOException e) {
             // The parent process has disconnected.
         }
@@ -93,7 +93,7 @@ public final class FrameServer {
     }
 
     private static ByteBuffer encode(String message) {
-        return message.isEmpty() ? Frame.EMPTY : StandardCharsets.UTF_8.encode(message);
+        return message.isEmpty() ? BenchFrame.EMPTY : StandardCharsets.UTF_8.encode(message);
     }
 
     /**

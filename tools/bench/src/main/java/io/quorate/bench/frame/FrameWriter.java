@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
-/** Buffers {@link Frame}s, so that several are sent in one write. Thread-safe. */
+/** Buffers {@link BenchFrame}s, so that several are sent in one write. Thread-safe. */
 final class FrameWriter {
 
     private final OutputStream stream;
-    private ByteBuffer buffer = ByteBuffer.allocate(Frame.BUFFER_BYTES);
+    private ByteBuffer buffer = ByteBuffer.allocate(BenchFrame.BUFFER_BYTES);
 
     FrameWriter(OutputStream stream) {
         this.stream = stream;
@@ -16,7 +16,7 @@ final class FrameWriter {
 
     /** Adds a frame, which is sent by the next {@link #flush} at the latest. */
     synchronized void write(long request, byte kind, ByteBuffer content) throws IOException {
-        int needed = Frame.HEADER_BYTES + content.remaining();
+        int needed = BenchFrame.HEADER_BYTES + content.remaining();
         if (buffer.remaining() < needed) {
             flush();
         }

@@ -4,7 +4,7 @@ import com.google.common.io.Closer;
 import io.quorate.api.NodeId;
 import io.quorate.bench.cluster.Cluster;
 import io.quorate.bench.cluster.ClusterNode;
-import io.quorate.bench.cluster.NodeStatus;
+import io.quorate.bench.cluster.ReportedStatus;
 import io.quorate.cli.cluster.NodeReplies;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.Failure;
@@ -33,8 +33,8 @@ record ExternalNodes(Map<String, StatusReply> statuses) {
 
     private record Node(NodeId id, KvClient client) implements ClusterNode {
         @Override
-        public CompletableFuture<NodeStatus> status() {
-            return client.status(false).thenApply(NodeStatus::of);
+        public CompletableFuture<ReportedStatus> status() {
+            return client.status(false).thenApply(ReportedStatus::of);
         }
 
         @Override

@@ -84,7 +84,7 @@ public final class FakeServers implements Closeable {
             }
 
             @Override
-            public CompletableFuture<NodeStatus> status() {
+            public CompletableFuture<ReportedStatus> status() {
                 return CompletableFuture.completedFuture(statusOf(id()))
                         .thenApply(Optional::orElseThrow);
             }
@@ -132,11 +132,12 @@ public final class FakeServers implements Closeable {
         }
     }
 
-    private synchronized Optional<NodeStatus> statusOf(NodeId node) {
+    private synchronized Optional<ReportedStatus> statusOf(NodeId node) {
         long last = own(node).length();
         return running.contains(node.value())
                 ? Optional.of(
-                        new NodeStatus(leader == node.value(), epoch, last, last, Work.UNKNOWN, ""))
+                        new ReportedStatus(
+                                leader == node.value(), epoch, last, last, Work.UNKNOWN, ""))
                 : Optional.empty();
     }
 

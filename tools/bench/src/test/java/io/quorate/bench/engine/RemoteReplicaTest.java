@@ -24,7 +24,7 @@ class RemoteReplicaTest {
 
     @TempDir private Path folder;
 
-    private Cluster<Replica> cluster(String engine, Closer closer) throws IOException {
+    private Cluster<EngineNode> cluster(String engine, Closer closer) throws IOException {
         ReplicaConfig config =
                 ReplicaConfig.ofCluster(
                                 new Combination(engine, "grpc", "memory", 1),
@@ -41,9 +41,9 @@ class RemoteReplicaTest {
     @Test
     void servesManyOperationsAtOnceAndFailsThemWhenItIsKilled() throws Exception {
         try (Closer closer = Closer.create()) {
-            Cluster<Replica> cluster = cluster("mock", closer);
+            Cluster<EngineNode> cluster = cluster("mock", closer);
             cluster.start();
-            Replica node = cluster.awaitLeader();
+            EngineNode node = cluster.awaitLeader();
             List<CompletableFuture<Outcome>> begun = new ArrayList<>();
             for (int i = 0; i < 1_000; i++) {
                 begun.add(i % 10 == 0 ? node.read() : node.propose(Bytes.utf8("command " + i)));

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
  * The wire format between a {@link FrameClient} and a {@link FrameServer}. A frame consists of the
  * length of its content, a request number that the response repeats, a kind, and the content.
  */
-final class Frame {
+final class BenchFrame {
 
     static final int HEADER_BYTES = Integer.BYTES + Long.BYTES + 1;
     static final int BUFFER_BYTES = 64 << 10;
@@ -17,7 +17,7 @@ final class Frame {
 
     private static final int CONTENT_BYTES_MAX = 2 << 20;
 
-    private Frame() {}
+    private BenchFrame() {}
 
     /** Receives frames. The content is valid only during the call. */
     interface Receiver {

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** One connection through a proxy: for each direction a thread that reads and one that writes. */
-final class Relay {
+final class ProxiedConnection {
 
     private static final int CHUNK_BYTES = 8 << 10;
     private static final int CHUNKS_IN_FLIGHT = 64;
@@ -37,13 +37,15 @@ final class Relay {
     private final AtomicInteger writing = new AtomicInteger(2);
     private List<Thread> threads = List.of();
 
-    Relay(Socket near, Socket far) {
+    ProxiedConnection(Socket near, Socket far) {
         this.near = near;
         this.far = far;
     }
 
     synchronized void start(
-            TrafficShaper toTarget, TrafficShaper fromTarget, Consumer<Relay> whenEnded) {
+            TrafficShaper toTarget,
+            TrafficShaper fromTarget,
+            Consumer<ProxiedConnection> whenEnded) {
         BlockingQueue<Chunk> there = new ArrayBlockingQueue<>(CHUNKS_IN_FLIGHT);
         BlockingQueue<Chunk> back = new ArrayBlockingQueue<>(CHUNKS_IN_FLIGHT);
         threads =
@@ -92,7 +94,10 @@ final class Relay {
     }
 
     private void write(
-            Socket to, BlockingQueue<Chunk> queue, TrafficShaper shaper, Consumer<Relay> whenEnded)
+            Socket to,
+            BlockingQueue<Chunk> queue,
+            TrafficShaper shaper,
+            Consumer<ProxiedConnection> whenEnded)
             throws IOException, InterruptedException {
         try {
             OutputStream out = to.getOutputStream();

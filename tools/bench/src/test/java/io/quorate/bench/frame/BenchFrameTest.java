@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class FrameTest {
+class BenchFrameTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 4_096, 1 << 20})
@@ -28,7 +28,7 @@ class FrameTest {
         writer.flush();
         List<Integer> taken = new ArrayList<>();
 
-        Frame.readAll(
+        BenchFrame.readAll(
                 cut(out.toByteArray(), atOnce),
                 (number, kind, content) -> {
                     assertThat(number).isEqualTo(1L << 40 | kind);
@@ -55,7 +55,7 @@ class FrameTest {
         byte[] bytes = ByteBuffer.allocate(13).putInt(length).array();
         assertThatThrownBy(
                         () ->
-                                Frame.readAll(
+                                BenchFrame.readAll(
                                         new ByteArrayInputStream(bytes), (n, k, c) -> {}, () -> {}))
                 .isInstanceOf(IOException.class)
                 .hasMessage("a frame of " + length + " bytes");
@@ -68,6 +68,6 @@ class FrameTest {
         writer.write(1, (byte) 2, ByteBuffer.allocate(0));
         assertThat(out.size()).isZero();
         writer.flush();
-        assertThat(out.size()).isEqualTo(Frame.HEADER_BYTES);
+        assertThat(out.size()).isEqualTo(BenchFrame.HEADER_BYTES);
     }
 }

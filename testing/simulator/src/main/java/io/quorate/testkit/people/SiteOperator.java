@@ -18,7 +18,7 @@ import java.util.function.Function;
  * A person who does right and wrong things to both sites, at any moment and in any order. Each
  * world has some of the acts, so that rare combinations of a few occur often.
  */
-final class Operator {
+final class SiteOperator {
 
     private static final long MILLI = 1_000_000;
 
@@ -30,7 +30,7 @@ final class Operator {
     private final List<Tally.Backup> backups = new ArrayList<>();
     private final Map<Site, Procedure> procedures = new LinkedHashMap<>();
 
-    Operator(PeopleWorld world, List<Act> allowed) {
+    SiteOperator(PeopleWorld world, List<Act> allowed) {
         this.world = world;
         this.fleet = world.fleet();
         this.random = fleet.random("operator");
@@ -283,7 +283,7 @@ final class Operator {
                 node.start();
             }
         }
-        mayUndo("the configs of " + nodes, () -> nodes.forEach(Operator::correctConfig));
+        mayUndo("the configs of " + nodes, () -> nodes.forEach(SiteOperator::correctConfig));
     }
 
     private static void correctConfig(Node node) {

@@ -21,17 +21,17 @@ import java.util.function.ToLongFunction;
  * @param work what its engine and its transport have counted
  * @param explanation the status in words
  */
-public record NodeStatus(
+public record ReportedStatus(
         boolean leading, long epoch, long decided, long applied, Work work, String explanation) {
 
     private static final Map<String, Cost> ENGINE_COUNTERS =
             Map.of("log_syncs", Cost.SYNCS, "record_bytes_appended", Cost.LOGGED_BYTES);
 
-    public static NodeStatus of(Replica replica) {
+    public static ReportedStatus of(Replica replica) {
         ConsensusEngine engine = replica.engine();
         EngineStatus status = engine.status();
         List<PeerLink> links = replica.links();
-        return new NodeStatus(
+        return new ReportedStatus(
                 status.leading(),
                 status.epoch(),
                 status.decided(),
@@ -42,9 +42,9 @@ public record NodeStatus(
                 engine.explain());
     }
 
-    public static NodeStatus of(StatusReply reply) {
+    public static ReportedStatus of(StatusReply reply) {
         List<LinkStatus> links = reply.getLinksList();
-        return new NodeStatus(
+        return new ReportedStatus(
                 reply.getLeading(),
                 reply.getEpoch(),
                 reply.getDecided(),

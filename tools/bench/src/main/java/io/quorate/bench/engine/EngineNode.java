@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
  * A node that runs a consensus engine without the key-value server. Thread-safe. The futures of its
  * operations never fail.
  */
-interface Replica extends ClusterNode {
+interface EngineNode extends ClusterNode {
 
     /** Proposes a command. Completes when this replica has applied it. */
     CompletableFuture<Outcome> propose(Bytes command);
