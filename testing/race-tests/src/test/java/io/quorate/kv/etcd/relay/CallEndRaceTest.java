@@ -13,7 +13,7 @@ import io.quorate.races.RaceTest;
 import io.quorate.races.TaskQueue;
 import java.util.List;
 
-class TunnelEndRaceTest {
+class CallEndRaceTest {
 
     /** Large enough to pause the tunnel. */
     private static final Bytes LARGE =

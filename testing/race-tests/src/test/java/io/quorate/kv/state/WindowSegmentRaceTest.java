@@ -9,7 +9,7 @@ import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import java.util.Arrays;
 
-class SegmentRaceTest {
+class WindowSegmentRaceTest {
     private static final Bytes A = Bytes.utf8("a");
     private static final Bytes B = Bytes.utf8("b");
 

@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 
-class WatchesRaceTest {
+class WatchCallsRaceTest {
     private static final Bytes KEY = Bytes.utf8("key");
     private static final WatchRequest PROGRESS =
             WatchRequest.newBuilder()

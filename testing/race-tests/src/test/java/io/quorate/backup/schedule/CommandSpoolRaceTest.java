@@ -16,7 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-class SpoolRaceTest {
+class CommandSpoolRaceTest {
 
     @RaceTest(
             @Planted(
