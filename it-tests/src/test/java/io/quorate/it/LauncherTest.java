@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -129,6 +130,36 @@ class LauncherTest {
                                 + "<io.quorate.cli.Main><kv><put><a  *><><-h>");
     }
 
+    /** A real Java lists its options, and ends before it would look for a jar. */
+    @ParameterizedTest
+    @CsvSource({
+        "kv, -XX:CompileThresholdScaling=5",
+        "serve, -XX:+UseG1GC",
+        "bench, -XX:+UseParallelGC",
+        "demo, -XX:MaxInlineLevel=6",
+        "sim, -XX:+UseSerialGC"
+    })
+    void javaReadsTheArgumentFilesInAFolderWithSpaces(String command, String option)
+            throws IOException, InterruptedException {
+        Path sources = Quorate.root().resolve("packaging/distribution/src");
+        Path bin = Files.createDirectories(directory.resolve("my quorate/bin"));
+        Files.copy(sources.resolve("bin/quorate"), bin.resolve("quorate"));
+        Path jvm = Files.createDirectory(bin.resolveSibling("jvm"));
+        try (Stream<Path> files = Files.list(sources.resolve("jvm"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, jvm.resolve(file.getFileName()));
+            }
+        }
+        Map<String, String> environment =
+                Map.of(
+                        "JAVA_HOME",
+                        System.getProperty("java.home"),
+                        "QUORATE_JAVA_OPTS",
+                        "-XX:+PrintCommandLineFlags -version");
+        assertThat(run(List.of("sh", "my quorate/bin/quorate", command), environment))
+                .contains("-XX:ArchiveRelocationMode=0", option);
+    }
+
     @Test
     void theClassArchiveIsUsedWithBytecodeVerification() throws IOException, InterruptedException {
         program("java", "printf '<%s>' \"$@\"");
@@ -232,7 +263,8 @@ class LauncherTest {
     @Test
     void aCollectorOfTheUserIsTheOnlyOne() throws IOException, InterruptedException {
         prepared("sh");
-        assertThat(launch("sh", "up", "-XX:+UseZGC")).doesNotContain("UseSerialGC", "UseG1GC");
+        assertThat(launch("sh", "up", "-XX:+UseZGC")).doesNotContain("UseSerialGC", "g1.args");
+        assertThat(launch("sh", "up", "")).contains("UseSerialGC", "g1.args");
     }
 
     @Test
@@ -304,7 +336,7 @@ class LauncherTest {
                 .contains("<-XX:AOTCache=" + moved.resolve("lib/classes.jsa.aot") + ">");
     }
 
-    /** A clone sets QUORATE_LIB, and the launcher then takes the clone's parent for its home. */
+    /** A clone sets QUORATE_LIB. */
     @Test
     void aCloneDoesNotUseAFolderNamedRuntime() throws IOException, InterruptedException {
         bundled("sh");

@@ -22,6 +22,7 @@ class LocaleIT {
             set -eu
             mkdir -p 'ø x/bin'
             ln -s "$CHECKOUT/cli/target/quorate/lib" 'ø x/lib'
+            ln -s "$CHECKOUT/packaging/distribution/src/jvm" 'ø x/jvm'
             cp "$CHECKOUT/packaging/distribution/src/bin/quorate" 'ø x/bin/quorate'
             quorate() { "$CHECKOUT/quorate" "$@"; }
             trap 'quorate down --dir "данные 1" >&2' EXIT

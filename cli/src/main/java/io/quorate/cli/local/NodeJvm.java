@@ -1,21 +1,23 @@
 package io.quorate.cli.local;
 
 import io.quorate.process.SameJava;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
 /**
  * The command line of a node that this process starts, with the JVM options of {@code quorate
- * serve}. The {@code quorate} script names them in system properties, together with those that suit
- * only this process.
+ * serve}. The {@code quorate} script names them in system properties, and marks the options that
+ * suit only this process.
  */
 public final class NodeJvm {
 
-    private static final String OWN = "quorate.own";
+    private static final String OWN_BEGIN = "-Dquorate.own=begin";
+    private static final String OWN_END = "-Dquorate.own=end";
     private static final String SERVING = "quorate.serving";
+    private static final String FOLDER = "quorate.serving.folder";
     private static final String CACHE = "quorate.serving.cache";
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
@@ -38,14 +40,13 @@ public final class NodeJvm {
     /** The options of nodes take the place of this command's, so that the user's still prevail. */
     static List<String> adapt(List<String> inherited, Properties script) {
         List<String> command = new ArrayList<>(inherited);
-        List<String> own = words(script.getProperty(OWN, ""));
-        int at = own.isEmpty() ? -1 : Collections.indexOfSubList(command, own);
+        int at = command.indexOf(OWN_BEGIN);
         if (at < 0) {
             return command;
         }
-        command.subList(at, at + own.size()).clear();
-        command.addAll(at, words(script.getProperty(SERVING, "")));
-        for (String property : List.of(OWN, SERVING, CACHE)) {
+        command.subList(at, command.indexOf(OWN_END) + 1).clear();
+        command.addAll(at, serving(script));
+        for (String property : List.of(SERVING, FOLDER, CACHE)) {
             command.removeIf(option -> option.startsWith("-D" + property + "="));
         }
         String cache = script.getProperty(CACHE, "");
@@ -57,7 +58,12 @@ public final class NodeJvm {
         return command;
     }
 
-    private static List<String> words(String options) {
-        return SPACES.splitAsStream(options).filter(word -> !word.isEmpty()).toList();
+    /** The script names an argument file as {@code @NAME}, since its folder may have spaces. */
+    private static List<String> serving(Properties script) {
+        Path folder = Path.of(script.getProperty(FOLDER, ""));
+        return SPACES.splitAsStream(script.getProperty(SERVING, ""))
+                .filter(word -> !word.isEmpty())
+                .map(word -> word.startsWith("@") ? "@" + folder.resolve(word.substring(1)) : word)
+                .toList();
     }
 }

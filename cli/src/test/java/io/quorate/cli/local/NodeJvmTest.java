@@ -8,19 +8,20 @@ import org.junit.jupiter.api.Test;
 
 class NodeJvmTest {
 
-    private static final String OWN = " -XX:TieredStopAtLevel=1  -XX:+UseSerialGC";
-    private static final String SERVING = "-XX:+UseG1GC -Xms48m";
+    private static final String SERVING = " -Xms48m @node.args";
     private static final String ARCHIVE = "-XX:SharedArchiveFile=my lib/classes.jsa";
 
     /** The user has chosen the same compiler as the script has for the command. */
     private static List<String> inherited(String cache) {
         return List.of(
                 "java",
+                "-Dquorate.own=begin",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "-Dquorate.own=end",
                 ARCHIVE,
                 "-XX:TieredStopAtLevel=1",
-                "-Dquorate.own=" + OWN,
+                "-Dquorate.serving.folder=my jvm",
                 "-Dquorate.serving=" + SERVING,
                 "-Dquorate.serving.cache=" + cache,
                 "Main");
@@ -28,7 +29,7 @@ class NodeJvmTest {
 
     private static List<String> adapted(String cache) {
         Properties script = new Properties();
-        script.setProperty("quorate.own", OWN);
+        script.setProperty("quorate.serving.folder", "my jvm");
         script.setProperty("quorate.serving", SERVING);
         script.setProperty("quorate.serving.cache", cache);
         return NodeJvm.adapt(inherited(cache), script);
@@ -39,8 +40,8 @@ class NodeJvmTest {
         assertThat(adapted(""))
                 .containsExactly(
                         "java",
-                        "-XX:+UseG1GC",
                         "-Xms48m",
+                        "@my jvm/node.args",
                         ARCHIVE,
                         "-XX:TieredStopAtLevel=1",
                         "Main");
@@ -55,6 +56,7 @@ class NodeJvmTest {
 
     @Test
     void withoutTheScriptNodesInheritAllOptions() {
-        assertThat(NodeJvm.adapt(inherited(""), new Properties())).isEqualTo(inherited(""));
+        List<String> inherited = List.of("java", "-XX:+UseSerialGC", ARCHIVE, "Main");
+        assertThat(NodeJvm.adapt(inherited, new Properties())).isEqualTo(inherited);
     }
 }
