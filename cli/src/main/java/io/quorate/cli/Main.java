@@ -97,13 +97,11 @@ public final class Main extends BaseCommand implements Subcommands.Group {
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         int exit = runRaw(out, err, args);
         out.flush();
-        if (out.failure().isPresent()) {
+        if (out.failure().isPresent() && !out.wasClosedByReader()) {
             exit = exit == ExitCode.DONE ? ExitCode.FAILED : exit;
-            if (!out.wasClosedByReader()) {
-                err.println(
-                        "quorate: the output cannot be written: "
-                                + CommandRunner.message(out.failure().get()));
-            }
+            err.println(
+                    "quorate: the output cannot be written: "
+                            + CommandRunner.message(out.failure().get()));
         }
         err.flush();
         System.exit(exit);

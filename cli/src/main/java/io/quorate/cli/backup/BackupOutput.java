@@ -1,5 +1,7 @@
 package io.quorate.cli.backup;
 
+import io.quorate.cli.command.OutputLostException;
+import io.quorate.cli.command.StandardOutput;
 import io.quorate.cli.command.Terminal;
 import io.quorate.cli.command.UsageException;
 import io.quorate.runtime.backup.BackupWriter;
@@ -25,7 +27,7 @@ public final class BackupOutput implements BackupWriter.Target, AutoCloseable {
         }
         StagedFile staged = isPipe(path) ? null : StagedFile.ofCommand(path);
         this.file = staged;
-        this.out = staged == null ? new CheckedStandardOutput() : staged.out();
+        this.out = staged == null ? new CheckedStandardOutput(commandOut) : staged.out();
     }
 
     public static boolean isPipe(Path path) {
@@ -53,6 +55,12 @@ public final class BackupOutput implements BackupWriter.Target, AutoCloseable {
 
     /** Throws the failures that {@link System#out} keeps to itself. */
     private static final class CheckedStandardOutput extends OutputStream {
+        private final PrintWriter commandOut;
+
+        CheckedStandardOutput(PrintWriter commandOut) {
+            this.commandOut = commandOut;
+        }
+
         @Override
         public void write(int one) throws IOException {
             write(new byte[] {(byte) one}, 0, 1);
@@ -62,6 +70,9 @@ public final class BackupOutput implements BackupWriter.Target, AutoCloseable {
         public void write(byte[] bytes, int offset, int length) throws IOException {
             System.out.write(bytes, offset, length);
             if (System.out.checkError()) {
+                if (!StandardOutput.isRead(commandOut)) {
+                    throw new OutputLostException();
+                }
                 throw new IOException(
                         "standard output is closed or full, so the backup is incomplete");
             }

@@ -7,8 +7,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.Pipe;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -38,24 +41,46 @@ public final class StandardOutput extends PrintWriter {
         return new StandardOutput(new Target(file));
     }
 
+    /** False if a command's output is standard output, and a pipe whose reader has exited. */
+    public static boolean isRead(PrintWriter out) {
+        return !(out instanceof StandardOutput output) || output.hasReader();
+    }
+
     /** The first write error; empty if everything was written. */
     public Optional<IOException> failure() {
         return Optional.ofNullable(target.failure);
     }
 
-    /** Whether the reader closed the pipe after reading some output, as {@code head} does. */
+    /** Whether a write has failed because the reader closed the pipe, as {@code head} does. */
     public boolean wasClosedByReader() {
-        return target.delivered && !hasReader();
+        return failure().filter(StandardOutput::isBrokenPipe).isPresent();
     }
 
     /** False if the output is a pipe that has no reader. Only Linux can detect that. */
-    public boolean hasReader() {
+    boolean hasReader() {
         try (FileChannel source = FileChannel.open(SOME_FILE)) {
             // From the file's end, this writes nothing, but still fails if the pipe has no reader.
             source.transferTo(source.size(), 1, target.file.getChannel());
             return true;
         } catch (IOException e) {
+            return !isBrokenPipe(e);
+        }
+    }
+
+    /**
+     * Java reports the cause of a failed write only as the system's message, which may be
+     * translated. So this breaks a pipe of its own, and compares the messages.
+     */
+    private static boolean isBrokenPipe(IOException failure) {
+        try {
+            Pipe pipe = Pipe.open();
+            pipe.source().close();
+            try (Pipe.SinkChannel sink = pipe.sink()) {
+                sink.write(ByteBuffer.allocate(1));
+            }
             return false;
+        } catch (IOException broken) {
+            return Objects.equals(broken.getMessage(), failure.getMessage());
         }
     }
 
@@ -64,7 +89,6 @@ public final class StandardOutput extends PrintWriter {
         private final FileOutputStream file;
         private final OutputStream buffer;
         private volatile @Nullable IOException failure;
-        private volatile boolean delivered;
 
         Target(FileOutputStream file) {
             this.file = file;
@@ -90,17 +114,12 @@ public final class StandardOutput extends PrintWriter {
                         () ->
                                 buffer.write(
                                         bytes, part, Math.min(CHUNK_BYTES, bytes.length - part)));
-                // A full chunk bypasses the buffer, so the reader has received it.
-                delivered |= failure == null && bytes.length - from >= CHUNK_BYTES;
             }
         }
 
         @Override
         public void flush() throws IOException {
             attempt(buffer::flush);
-            if (failure == null) {
-                delivered = true;
-            }
         }
 
         @Override

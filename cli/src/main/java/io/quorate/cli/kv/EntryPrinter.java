@@ -98,6 +98,7 @@ final class EntryPrinter {
         for (KvEntry entry : entries) {
             String key = kv.shown(entry.key());
             kv.print(keysOnly ? key : key + "\t" + kv.shown(entry.value()));
+            kv.requireOutput();
         }
         if (hasMore.getAsBoolean()) {
             kv.err()

@@ -8,7 +8,6 @@ import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.OutputLostException;
-import io.quorate.cli.command.StandardOutput;
 import io.quorate.cli.command.Subcommands;
 import io.quorate.cli.command.Terminal;
 import io.quorate.cli.command.UsageException;
@@ -273,7 +272,6 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
 
     void print(Object line) {
         out().println(line);
-        requireOutput();
     }
 
     /**
@@ -289,7 +287,7 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
             print(text);
         } else {
             out().print(text);
-            requireOutput();
+            out().flush();
         }
     }
 
@@ -335,11 +333,6 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
     /** A key or value as a field in a line: escaped on a terminal, and otherwise exact. */
     String shown(Bytes bytes) {
         return Terminal.isTerminal(out()) ? LineTokenizer.shown(text(bytes)) : text(bytes);
-    }
-
-    /** False if the output is a pipe whose reader has exited. */
-    boolean hasReader() {
-        return !(out() instanceof StandardOutput output) || output.hasReader();
     }
 
     /**

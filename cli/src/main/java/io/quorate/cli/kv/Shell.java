@@ -110,8 +110,11 @@ final class Shell implements AutoCloseable {
                 return end(code);
             }
             code = words == null ? ExitCode.USAGE : perform(words, code);
-            out.flush();
             err.flush();
+            if (out.checkError()) {
+                abandon();
+                return code == ExitCode.DONE ? ExitCode.FAILED : code;
+            }
             // Clear the interrupt of a Ctrl-C, so that it does not abort the next command too.
             boolean interrupted = Thread.interrupted();
             if (code != ExitCode.DONE && !lines.isInteractive() && !interrupted) {

@@ -4,6 +4,7 @@ import io.quorate.admin.json.Json;
 import io.quorate.api.Bytes;
 import io.quorate.cli.command.EndedByShutdown;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.StandardOutput;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Uses;
 import io.quorate.kv.KvChange;
@@ -62,11 +63,13 @@ final class WatchCommand extends KvSubcommand {
     }
 
     private int show(KvWatch watch, long changesMax) throws IOException {
-        ClosedPipeWatcher reader = ClosedPipeWatcher.of(kv::hasReader);
+        ClosedPipeWatcher reader = ClosedPipeWatcher.of(() -> StandardOutput.isRead(kv.out()));
         try {
             return EndedByShutdown.run(
                     () -> {
-                        for (long shown = 0; shown < changesMax; shown++) {
+                        for (long shown = 0;
+                                shown < changesMax && !kv.out().checkError();
+                                shown++) {
                             kv.print(line(watch.next()));
                         }
                         return ExitCode.DONE;

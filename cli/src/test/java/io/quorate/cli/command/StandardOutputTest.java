@@ -35,6 +35,7 @@ class StandardOutputTest {
             assertThat(out.failure()).isPresent();
             assertThat(out.checkError()).isTrue();
             assertThat(out.wasClosedByReader()).isFalse();
+            assertThat(out.hasReader()).isTrue();
         }
     }
 
@@ -50,6 +51,20 @@ class StandardOutputTest {
             assertThat(reader.waitFor()).isZero();
             assertThat(out.hasReader()).isFalse();
             assertThat(out.failure()).isEmpty();
+            out.println("second");
+            assertThat(out.wasClosedByReader()).isTrue();
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void readerMayLeaveBeforeTheFirstLine() throws IOException, InterruptedException {
+        Path pipe = directory.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        Process reader = new ProcessBuilder("sh", "-c", ": <\"$0\"", pipe.toString()).start();
+        try (StandardOutput out = StandardOutput.to(new FileOutputStream(pipe.toFile()))) {
+            assertThat(reader.waitFor()).isZero();
+            out.println("first");
             assertThat(out.wasClosedByReader()).isTrue();
         }
     }

@@ -58,6 +58,18 @@ class ShellTest extends StandaloneNode {
     }
 
     @Test
+    void noLineRunsAfterTheOutputIsLost() throws IOException {
+        PrintWriter lost = new PrintWriter(new StringWriter());
+        lost.close();
+        byte[] input = "put a 1\nput a 2\n".getBytes(UTF_8);
+        try (Shell shell = new Shell(settings(), lost, new PrintWriter(new StringWriter()))) {
+            assertThat(shell.run(ShellLines.of(TextLines.of(new ByteArrayInputStream(input)))))
+                    .isEqualTo(ExitCode.FAILED);
+        }
+        assertThat(piped("get a").lines()).containsExactly("1");
+    }
+
+    @Test
     void eachLineHasTheWholeTimeout() throws IOException {
         DeadlineWatch network = new DeadlineWatch();
         OtherNetwork.use(network);
