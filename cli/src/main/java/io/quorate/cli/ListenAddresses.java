@@ -32,10 +32,21 @@ final class ListenAddresses {
      */
     static final Duration TIMEOUT = Duration.ofSeconds(20);
 
+    /**
+     * How many times as long to wait for a port that an outgoing connection has. Linux keeps it for
+     * a minute after the connection has ended.
+     */
+    private static final int OUTGOING_FACTOR = 4;
+
     private static final long PAUSE_MILLIS = 250;
 
     /** Why a node cannot bind an address, and what the operator can do if that persists. */
     record Problem(String cause, String advice) {
+
+        static final Problem OUTGOING =
+                new Problem(
+                        "the port is in use, but nothing listens there, so an outgoing connection probably has it",
+                        "start the node again, or reserve the port (on Linux: sysctl net.ipv4.ip_local_reserved_ports)");
 
         /**
          * Describes a failure to bind. If another port of the same host can be bound, the port is
@@ -68,17 +79,21 @@ final class ListenAddresses {
     static void await(NodeConfig config, Duration timeout, Consumer<String> log)
             throws InterruptedException {
         Deadline deadline = Deadline.after(timeout);
+        Duration longer = timeout.multipliedBy(OUTGOING_FACTOR);
+        Deadline later = Deadline.after(longer);
         for (HostPort address : of(config)) {
             String logged = "";
             Optional<Problem> problem = problem(address);
             while (problem.isPresent()) {
                 String why = "node " + config.self() + " cannot listen at " + address;
                 why += ": " + problem.get().cause();
-                if (!deadline.pause(PAUSE_MILLIS)) {
+                boolean isOutgoing = problem.get().equals(Problem.OUTGOING);
+                if (!(isOutgoing ? later : deadline).pause(PAUSE_MILLIS)) {
                     throw new IllegalStateException(why + "; " + problem.get().advice());
                 }
                 if (!why.equals(logged)) {
-                    log.accept(why + "; it waits for up to " + timeout.toSeconds() + " s");
+                    long seconds = (isOutgoing ? longer : timeout).toSeconds();
+                    log.accept(why + "; it waits for up to " + seconds + " s");
                     logged = why;
                 }
 
@@ -123,7 +138,12 @@ final class ListenAddresses {
                 throw new UsageException(
                         "this user may not listen at " + address + ": set another port");
             }
-            return Optional.of(Problem.of(e, hasFreePort(address.host())));
+            boolean otherPortWorks = hasFreePort(address.host());
+            if (otherPortWorks
+                    && !PortProbe.accepts(new InetSocketAddress(address.host(), address.port()))) {
+                return Optional.of(Problem.OUTGOING);
+            }
+            return Optional.of(Problem.of(e, otherPortWorks));
         } catch (IOException e) {
             // The node reports this error more precisely when it starts.
             return Optional.empty();

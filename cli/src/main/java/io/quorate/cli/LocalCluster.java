@@ -12,10 +12,8 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.NodeConfigs;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +23,6 @@ import java.util.stream.Stream;
 /** A cluster of background processes on this machine: its folder, and the config in it. */
 record LocalCluster(ClusterFolder folder, Config config) {
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
-    private static final int CONNECT_MILLIS = 2_000;
 
     /** Long enough for the first call of a process on a busy machine. */
     private static final Duration FIRST_CALL_TIMEOUT = Duration.ofSeconds(10);
@@ -108,17 +105,9 @@ record LocalCluster(ClusterFolder folder, Config config) {
         HostPort address = HostPort.parse(endpoint(node));
         try {
             return Stream.of(InetAddress.getAllByName(address.host()))
-                    .anyMatch(host -> accepts(new InetSocketAddress(host, address.port())));
+                    .anyMatch(
+                            host -> PortProbe.accepts(new InetSocketAddress(host, address.port())));
         } catch (UnknownHostException e) {
-            return false;
-        }
-    }
-
-    private static boolean accepts(InetSocketAddress address) {
-        try (Socket socket = new Socket()) {
-            socket.connect(address, CONNECT_MILLIS);
-            return true;
-        } catch (IOException e) {
             return false;
         }
     }

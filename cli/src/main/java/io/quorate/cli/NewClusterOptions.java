@@ -176,7 +176,10 @@ final class NewClusterOptions {
     private NewCluster newCluster(ClusterFolder folder) {
         int count = nodes == null ? NODES : nodes;
         boolean isDefault = hosts.isEmpty() && clientPort == null && peerPort == null;
-        NewPorts ports = isDefault && httpPort == null ? NewPorts.free(count) : NewPorts.DEFAULT;
+        NewPorts ports =
+                isDefault && httpPort == null
+                        ? NewPorts.free(count, frontEndPorts.given().values())
+                        : NewPorts.DEFAULT;
         return new NewCluster(
                 name == null ? nameOf(folder) : name,
                 hosts.isEmpty() ? List.of("localhost") : hosts,

@@ -8,7 +8,7 @@
  *   <li>Running a node: {@code ServeCommand}, {@code NodeOptions}, {@code FallbackFolder}, {@code
  *       NodeProcess}, {@code ListenAddresses}.
  *   <li>A cluster on this machine: {@code InitCommand}, {@code UpCommand}, {@code DownCommand},
- *       {@code LocalCluster}, {@code ClusterStartup}.
+ *       {@code LocalCluster}, {@code ClusterStartup}, {@code PortProbe}.
  *   <li>Files: {@code ConfigCommand}, {@code TlsCommand}, {@code TokenCommand}, {@code WalCommand}.
  *   <li>Help: {@code HelpCommand}, {@code ManualCommand}, {@code CompletionCommand}.
  *   <li>Fast starts: {@code ClientPreload}, and {@code TrainingRun} for {@code quorate-prepare},

@@ -3,6 +3,8 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.PemFiles;
+import io.quorate.cli.local.NewPorts;
+import io.quorate.process.UnusedPorts;
 import io.quorate.server.config.ConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,6 +54,27 @@ class InitCommandTest {
         assertThat(init.exit()).isEqualTo(2);
         assertThat(init.err()).contains("localhost:7001 would be taken twice");
         assertThat(folder).doesNotExist();
+    }
+
+    @Test
+    void freePortsAvoidTheGivenOnes() throws IOException {
+        // The search goes on behind the port that it has found last.
+        int next = UnusedPorts.find(1).get(0) + 1;
+        Cli init =
+                Cli.run(
+                        "init",
+                        directory.resolve("mixed").toString(),
+                        "--client-port=" + next,
+                        "--peer-port=0",
+                        "--http-port=0");
+        assertThat(init.exit()).as(init.err()).isZero();
+    }
+
+    @Test
+    void defaultPortsAvoidThoseOfOtherProtocols() {
+        int peer = NewPorts.free(3, List.of()).peer();
+        Cli init = Cli.run("init", directory.resolve("redis").toString(), "--resp-port=" + peer);
+        assertThat(init.exit()).as(init.err()).isZero();
     }
 
     @Test

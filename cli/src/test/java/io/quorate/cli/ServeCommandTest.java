@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.NodeId;
 import io.quorate.cli.local.LocalClusterConfig;
 import io.quorate.process.SameJava;
+import io.quorate.process.UnusedPorts;
 import io.quorate.server.JsonText;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
@@ -16,7 +17,9 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +27,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -140,19 +145,41 @@ class ServeCommandTest {
     void aPortThatStaysTakenIsNoMistakeOfTheConfig() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "localhost:" + taken.getLocalPort();
-            Path file = directory.resolve("taken.toml");
-            Files.writeString(
-                    file,
-                    "[[cluster.members]]\nid = 1\naddress = \""
-                            + address
-                            + "\"\nclient_address = \"localhost:0\"\n");
-            Config config = new ConfigReader().read(file, Map.of(), List.of());
-            NodeConfig node = NodeConfigs.of(config, NodeId.of(1));
+            NodeConfig node = nodeAt(address);
             assertThatThrownBy(() -> ListenAddresses.await(node, Duration.ZERO, output -> {}))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("node 1 cannot listen at " + address)
                     .hasMessageContaining("free the port");
         }
+    }
+
+    @Test
+    void aNodeWaitsLongerForAPortThatAnOutgoingConnectionHas() throws Exception {
+        try (Socket outgoing = new Socket()) {
+            outgoing.bind(
+                    new InetSocketAddress(
+                            InetAddress.getLoopbackAddress(), UnusedPorts.find(1).get(0)));
+            NodeConfig node = nodeAt("localhost:" + outgoing.getLocalPort());
+            Consumer<String> endsTheWait =
+                    line -> {
+                        throw new CancellationException(line);
+                    };
+            assertThatThrownBy(
+                            () -> ListenAddresses.await(node, ListenAddresses.TIMEOUT, endsTheWait))
+                    .hasMessageContaining("an outgoing connection")
+                    .hasMessageEndingWith("it waits for up to 80 s");
+        }
+    }
+
+    private NodeConfig nodeAt(String address) throws IOException {
+        Path file = directory.resolve("taken.toml");
+        Files.writeString(
+                file,
+                "[[cluster.members]]\nid = 1\naddress = \""
+                        + address
+                        + "\"\nclient_address = \"localhost:0\"\n");
+        Config config = new ConfigReader().read(file, Map.of(), List.of());
+        return NodeConfigs.of(config, NodeId.of(1));
     }
 
     /** The only replica of a cluster, on ports of its own. */

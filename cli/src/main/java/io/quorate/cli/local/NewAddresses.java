@@ -55,10 +55,8 @@ final class NewAddresses {
 
     /** A free port that is not in {@code taken}, which includes the ports of stopped members. */
     private static int unused(Set<Integer> taken) throws IOException {
-        int port;
-        do {
-            port = UnusedPorts.find(1).get(0);
-        } while (!taken.add(port));
+        int port = UnusedPorts.find(1, taken).get(0);
+        taken.add(port);
         return port;
     }
 

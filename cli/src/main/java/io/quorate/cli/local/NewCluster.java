@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -145,7 +146,11 @@ public record NewCluster(
     }
 
     private String toml(ClusterFolder folder) throws IOException {
-        Iterator<Integer> free = UnusedPorts.find((3 + otherPorts.size()) * nodes).iterator();
+        List<Integer> firsts = new ArrayList<>(List.of(peerPort, clientPort, httpPort));
+        firsts.addAll(otherPorts.values());
+        int wanted = Collections.frequency(firsts, 0) * nodes;
+        Iterator<Integer> free =
+                UnusedPorts.find(wanted, NewPorts.following(firsts, nodes)).iterator();
         List<NewClusterToml.MemberText> members = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
             String host = hosts.size() == 1 ? hosts.get(0) : hosts.get(i);

@@ -4,6 +4,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The ports of the first node of a new local cluster. The other nodes use the following ports.
@@ -21,12 +26,15 @@ public record NewPorts(int client, int peer, int http) {
 
     /**
      * The default ports, raised by a multiple of 10 if necessary, so that all nodes get free ports.
+     *
+     * @param others the first node's ports for further protocols
      */
-    public static NewPorts free(int nodes) {
+    public static NewPorts free(int nodes, Collection<Integer> others) {
+        Set<Integer> reserved = following(others, nodes);
         int step = STEP * Math.max(1, (nodes + STEP - 1) / STEP);
         for (int i = 0; i < STEPS_MAX; i++) {
             NewPorts next = DEFAULT.plus(i * step);
-            if (next.areFree(nodes)) {
+            if (next.areFree(nodes, reserved)) {
                 return next;
             }
         }
@@ -37,13 +45,17 @@ public record NewPorts(int client, int peer, int http) {
         return new NewPorts(client + distance, peer + distance, http + distance);
     }
 
-    private boolean areFree(int nodes) {
-        for (int node = 0; node < nodes; node++) {
-            if (!isFree(client + node) || !isFree(peer + node) || !isFree(http + node)) {
-                return false;
-            }
-        }
-        return true;
+    private boolean areFree(int nodes, Set<Integer> reserved) {
+        return following(List.of(client, peer, http), nodes).stream()
+                .allMatch(port -> !reserved.contains(port) && isFree(port));
+    }
+
+    /** The ports of all nodes, given those of the first. A port of 0 is not chosen yet. */
+    static Set<Integer> following(Collection<Integer> firsts, int nodes) {
+        return firsts.stream()
+                .filter(first -> first != 0)
+                .flatMap(first -> IntStream.range(first, first + nodes).boxed())
+                .collect(Collectors.toSet());
     }
 
     static boolean isFree(int port) {

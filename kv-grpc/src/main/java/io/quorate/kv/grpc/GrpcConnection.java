@@ -19,6 +19,7 @@ import io.grpc.netty.NettySslContextChannelCredentials;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.quorate.kv.protocol.Callbacks;
 import io.quorate.kv.protocol.KvConnection;
@@ -134,6 +135,8 @@ final class GrpcConnection implements KvConnection {
                                             target, InsecureChannelCredentials.create()))
                     .eventLoopGroup(loop)
                     .channelType(EventLoops.channelType())
+                    // A node that starts on this machine may need the connection's local port.
+                    .withOption(ChannelOption.SO_REUSEADDR, true)
                     .maxInboundMessageSize(MESSAGE_BYTES_MAX)
                     .keepAliveTime(30, TimeUnit.SECONDS)
                     .build();

@@ -2,6 +2,7 @@ package io.quorate.process;
 
 import java.io.IOException;
 import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -9,6 +10,7 @@ import java.net.Socket;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -22,14 +24,14 @@ public final class UnusedPorts {
 
     /**
      * The ports are divided into slices of this size. A process claims a slice by binding its first
-     * port, so that other processes skip the slice.
+     * port, so that other processes skip the slice. It binds it for UDP, which hinders no server.
      */
     static final int SLICE = 100;
 
     private static final int SLICES = (END - FIRST) / SLICE;
     private static final int CLAIMS_MAX = 4;
 
-    private static final ArrayDeque<Socket> CLAIMS = new ArrayDeque<>();
+    private static final ArrayDeque<DatagramSocket> CLAIMS = new ArrayDeque<>();
 
     private static int next = FIRST + ThreadLocalRandom.current().nextInt(SLICES) * SLICE;
 
@@ -39,7 +41,17 @@ public final class UnusedPorts {
      * Returns distinct ports on which no process of this machine listens now. A port is not
      * returned again soon, because its server may not have started yet.
      */
-    public static synchronized List<Integer> find(int count) throws IOException {
+    public static List<Integer> find(int count) throws IOException {
+        return find(count, Set.of());
+    }
+
+    /**
+     * Like {@link #find(int)}.
+     *
+     * @param reserved ports to leave out, since servers that do not run now will need them
+     */
+    public static synchronized List<Integer> find(int count, Set<Integer> reserved)
+            throws IOException {
         List<ServerSocket> held = new ArrayList<>();
         try {
             while (held.size() < count) {
@@ -47,6 +59,9 @@ public final class UnusedPorts {
                     claimNextSlice();
                 }
                 int port = next++;
+                if (reserved.contains(port)) {
+                    continue;
+                }
                 try {
                     held.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
                 } catch (BindException e) {
@@ -85,7 +100,7 @@ public final class UnusedPorts {
 
     /** Whether no port of a slice is bound, or has had a connection within the last minute. */
     private static boolean isUnused(int first) throws IOException {
-        for (int port = first + 1; port < first + SLICE; port++) {
+        for (int port = first; port < first + SLICE; port++) {
             // Unlike a ServerSocket, a Socket does not bind beside connections in TIME_WAIT.
             try (Socket probe = new Socket()) {
                 probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
@@ -97,14 +112,11 @@ public final class UnusedPorts {
     }
 
     private static boolean claim(int port) throws IOException {
-        Socket claim = new Socket();
         try {
-            claim.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            CLAIMS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
         } catch (BindException e) {
-            claim.close();
             return false;
         }
-        CLAIMS.add(claim);
         if (CLAIMS.size() > CLAIMS_MAX) {
             CLAIMS.remove().close();
         }

@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,15 +17,19 @@ class UnusedPortsTest {
     void noOtherProcessCanClaimTheSliceOfAFoundPort() throws IOException {
         for (int port : UnusedPorts.find(UnusedPorts.SLICE + 1)) {
             int first = port - port % UnusedPorts.SLICE;
-            try (Socket other = new Socket()) {
-                assertThatThrownBy(
-                                () ->
-                                        other.bind(
-                                                new InetSocketAddress(
-                                                        InetAddress.getLoopbackAddress(), first)))
-                        .isInstanceOf(BindException.class);
-            }
+            assertThatThrownBy(
+                            () ->
+                                    new DatagramSocket(first, InetAddress.getLoopbackAddress())
+                                            .close())
+                    .isInstanceOf(BindException.class);
         }
+    }
+
+    @Test
+    void aServerCanListenAtThePortThatClaimsASlice() throws IOException {
+        int port = UnusedPorts.find(1).get(0);
+        int first = port - port % UnusedPorts.SLICE;
+        new ServerSocket(first, 1, InetAddress.getLoopbackAddress()).close();
     }
 
     @Test
