@@ -38,6 +38,7 @@ record MetricReference(String scrape) {
 
     private static final Pattern METRIC =
             Pattern.compile("(?m)^# HELP (quorate_\\w+) (.*)\\n# TYPE \\w+ (\\w+)$");
+    private static final Pattern EVENTS = Pattern.compile("Events of the kind (\\w+)\\.");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
 
     private interface Use {
@@ -113,13 +114,26 @@ record MetricReference(String scrape) {
     String markdown() {
         return METRIC.matcher(scrape)
                 .results()
+                .filter(metric -> !EVENTS.matcher(metric.group(2)).matches())
                 .map(this::row)
                 .sorted()
                 .collect(
                         Collectors.joining(
                                 "",
                                 "| metric | type | labels | meaning |\n|---|---|---|---|\n",
-                                "\n"));
+                                "\n" + events()));
+    }
+
+    private String events() {
+        return EVENTS.matcher(scrape)
+                .results()
+                .map(kind -> kind.group(1))
+                .sorted()
+                .collect(
+                        Collectors.joining(
+                                "`, `",
+                                "`quorate_engine_events_KIND_total` counts the events of each kind: `",
+                                "`.\n\n"));
     }
 
     private String row(MatchResult metric) {

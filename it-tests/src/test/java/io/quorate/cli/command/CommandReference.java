@@ -3,7 +3,10 @@ package io.quorate.cli.command;
 import io.quorate.cli.CommandParser;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import picocli.CommandLine;
@@ -11,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Writes the help of all commands as Markdown. Options that many commands share appear once. */
+/** Writes the help of all commands as Markdown, without examples. No row appears twice. */
 public final class CommandReference {
 
     private static final Set<String> COMMON =
@@ -27,6 +30,9 @@ public final class CommandReference {
             "(default: " + Path.of(System.getProperty("java.io.tmpdir")) + ")";
 
     private final StringBuilder page = new StringBuilder();
+
+    /** For each row of an argument, a link to the command that shows it. */
+    private final Map<String, String> shownAt = new HashMap<>();
 
     private CommandReference() {}
 
@@ -53,10 +59,25 @@ public final class CommandReference {
         List<String> rows = new ArrayList<>();
         for (CommandLine each : below(command)) {
             CommandSpec spec = each.getCommandSpec();
-            String link = "[" + spec.name() + "](#" + spec.qualifiedName("-") + ")";
-            rows.add(row(link, spec.usageMessage().description()[0].split("(?<=\\.) ", 2)[0]));
+            String summary = spec.usageMessage().description()[0].split("(?<=\\.) ", 2)[0];
+            rows.add(row(link(spec.name(), spec), summary));
         }
         writeTable("command", rows);
+    }
+
+    private void writeSubcommands(CommandLine command) {
+        List<String> links =
+                below(command).stream()
+                        .map(CommandLine::getCommandSpec)
+                        .map(spec -> link(spec.name(), spec))
+                        .toList();
+        if (!links.isEmpty()) {
+            page.append("Subcommands: ").append(String.join(", ", links)).append(".\n\n");
+        }
+    }
+
+    private static String link(String text, CommandSpec command) {
+        return "[" + text + "](#" + command.qualifiedName("-") + ")";
     }
 
     private void writeSharedOptions(CommandSpec command) {
@@ -86,9 +107,8 @@ public final class CommandReference {
             page.append(" It takes [connection options](#connection-options).");
         }
         page.append("\n\n");
-        writeSummary(command);
+        writeSubcommands(command);
         writeArguments(spec);
-        writeExamples(spec);
         below(command).forEach(this::write);
     }
 
@@ -112,29 +132,38 @@ public final class CommandReference {
     }
 
     private void writeArguments(CommandSpec command) {
+        String here = link(command.qualifiedName().substring("quorate ".length()), command);
         List<String> rows = new ArrayList<>();
+        Map<String, List<String>> elsewhere = new LinkedHashMap<>();
+        for (Map.Entry<String, String> argument : rowsByName(command).entrySet()) {
+            String first = shownAt.putIfAbsent(argument.getValue(), here);
+            if (first == null) {
+                rows.add(argument.getValue());
+            } else {
+                elsewhere.computeIfAbsent(first, link -> new ArrayList<>()).add(argument.getKey());
+            }
+        }
+        writeTable("argument", rows);
+        elsewhere.forEach(
+                (link, names) ->
+                        page.append(
+                                "As in %s: `%s`.\n\n".formatted(link, String.join("`, `", names))));
+    }
+
+    private static Map<String, String> rowsByName(CommandSpec command) {
+        Map<String, String> rows = new LinkedHashMap<>();
         for (PositionalParamSpec parameter : command.positionalParameters()) {
             if (!parameter.hidden() && parameter.description().length > 0) {
-                rows.add(row("`" + parameter.paramLabel() + "`", parameter.description()));
+                String name = parameter.paramLabel();
+                rows.put(name, row("`" + name + "`", parameter.description()));
             }
         }
         for (OptionSpec option : used(command)) {
             if (!COMMON.contains(option.longestName()) && !ConnectionOptions.includes(option)) {
-                rows.add(row(command, option));
+                rows.put(option.longestName(), row(command, option));
             }
         }
-        writeTable("argument", rows);
-    }
-
-    private void writeExamples(CommandSpec command) {
-        String[] lines = command.usageMessage().footer();
-        if (lines.length > 0 && command.subcommands().isEmpty()) {
-            page.append("```\n");
-            for (String line : lines) {
-                page.append(line.strip()).append('\n');
-            }
-            page.append("```\n\n");
-        }
+        return rows;
     }
 
     private void writeTable(String subject, List<String> rows) {
