@@ -32,7 +32,7 @@ class ManualIT {
                     "docs/RECOVERY.md");
 
     private static final List<String> ON_THEIR_OWN_CLUSTERS =
-            List.of("docs/SECURITY.md", "docs/ETCD.md");
+            List.of("docs/SECURITY.md", "docs/MIGRATION.md");
 
     @TempDir static Path directory;
 
@@ -55,7 +55,7 @@ class ManualIT {
     @Test
     void everyCommandPrintsWhatItsPageShows() throws IOException, InterruptedException {
         List<String> other = new ArrayList<>(run("docs/reference/CONFIG_DIALECTS.md"));
-        // These use the cluster of the README, whose last command stops it.
+        // These use the cluster of the README, whose "down" stops it.
         manual.shell("up", SharedJvm.OWN_PROCESSES + "=1 quorate up\n");
         for (String page : ON_ONE_CLUSTER) {
             other.addAll(run(page));

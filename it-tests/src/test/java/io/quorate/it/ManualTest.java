@@ -115,6 +115,19 @@ class ManualTest {
     }
 
     @Test
+    void theReadmeDependsOnThisVersion() throws IOException {
+        String version =
+                Pattern.compile("<revision>(.+)</revision>")
+                        .matcher(Files.readString(Quorate.root().resolve("pom.xml")))
+                        .results()
+                        .findFirst()
+                        .orElseThrow()
+                        .group(1);
+        assertThat(ManualPage.read("README.md").ofKind("xml").get(0).code())
+                .contains("<version>" + version + "</version>");
+    }
+
+    @Test
     void theParserFindsMistakes() {
         assertThat(CommandParser.mistake(commands, List.of("sim", "--seeds", "many"))).isPresent();
         assertThat(CommandParser.mistake(commands, List.of("bench", "sever"))).isPresent();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * program share their code, so the code asks {@link Databases#has} and keeps the former behaviour
  * otherwise. A fix begins with a version, and so only once every member has it.
  *
- * <p>A new fix belongs to a version that is not released yet. {@code docs/REDIS.md} lists them all.
+ * <p>A new fix belongs to a version that is not released yet.
  */
 public enum Fix {
     /** See {@link LuaFix#JSON_LARGE_KEYS}. */
