@@ -23,6 +23,7 @@ import io.quorate.server.users.CallerLookup;
 import io.quorate.server.users.CurrentUsers;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -39,6 +40,8 @@ public final class Gate {
     /** The reason for denying a call from a node of another history. */
     private static final String OTHER_HISTORY =
             "the node at this address belongs to another history than the calling node; check the addresses";
+
+    private static final Set<KvMethod<?, ?>> ADMINISTRATION = Set.copyOf(KvMethod.administration());
 
     private static final Logger LOG = LoggerFactory.getLogger(Gate.class);
 
@@ -99,7 +102,7 @@ public final class Gate {
                         this,
                         protocol,
                         caller,
-                        KvMethod.administration().contains(method)
+                        ADMINISTRATION.contains(method)
                                 ? administration.orElse(service)
                                 : service);
     }
@@ -162,7 +165,7 @@ public final class Gate {
             denial = Optional.of(new Denial(denied(OTHER_HISTORY), Refusal.Reason.LOGIN, ""));
         }
         if (denial.isEmpty()
-                && KvMethod.administration().contains(method)
+                && ADMINISTRATION.contains(method)
                 && method != KvMethod.LOGIN) {
             denial =
                     guard.closedTo(CallerLookup.of(caller))

@@ -1,7 +1,10 @@
 package io.quorate.server.status;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.ChangePage;
+import io.quorate.kv.ChangeQuery;
 import io.quorate.kv.KvEntry;
+import io.quorate.kv.KvException;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.migration.UnfinishedCopy;
@@ -17,7 +20,7 @@ import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Reports each {@link UnfinishedCopy}. A status must not wait for the store, so the records are
- * read shortly after each change of the state.
+ * read shortly after each change of one.
  */
 public final class UnfinishedCopies implements NodeService, StatusPart {
     private static final long DELAY_MILLIS = 200;
@@ -38,6 +41,9 @@ public final class UnfinishedCopies implements NodeService, StatusPart {
     private final Executor readers;
     private final SharedTask reading;
     private volatile List<UnfinishedCopy> copies = List.of();
+
+    /** The version up to which {@link #copies} are current; -1 before the first read. */
+    private long readVersion = -1;
 
     public UnfinishedCopies(VersionedStore store, Scheduler scheduler, Readers readers) {
         this.store = store;
@@ -62,9 +68,30 @@ public final class UnfinishedCopies implements NodeService, StatusPart {
 
     private synchronized void read() {
         try {
-            copies = store.range(RECORDS).entries().stream().map(UnfinishedCopies::decode).toList();
+            long version = store.version();
+            if (readVersion < 0 || version < readVersion || mayHaveChangedBy(version)) {
+                copies = store.range(RECORDS).entries().stream().map(UnfinishedCopies::decode).toList();
+            }
+            readVersion = version;
         } catch (RuntimeException unreadable) {
             // Other parts of the status report a store that is being restored, or has failed.
+        }
+    }
+
+    /** Much cheaper than the range, for which the store would sort all keys of recent writes. */
+    private boolean mayHaveChangedBy(long version) {
+        try {
+            for (long seen = readVersion; seen < version; ) {
+                ChangePage page =
+                        store.changes(new ChangeQuery(RECORDS.columnFamily(), PREFIX, seen + 1));
+                if (!page.changes().isEmpty() || page.throughVersion() <= seen) {
+                    return true;
+                }
+                seen = page.throughVersion();
+            }
+            return false;
+        } catch (KvException tooOld) {
+            return true;
         }
     }
 
