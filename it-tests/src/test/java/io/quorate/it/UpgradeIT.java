@@ -108,8 +108,7 @@ class UpgradeIT {
             try {
                 cluster.awaitOutput(early, "runs Quorate 0.3.0 or older");
                 cluster.awaitOutput(early, "stop all nodes and upgrade them together");
-                // Not a Redis or etcd write: 0.3.0 may take the new node for one without programs.
-                cluster.done(old, "kv", "put", "key1", "key1", "--timeout=60");
+                cluster.writeAt(1);
             } finally {
                 early.destroy();
                 early.waitFor();

@@ -86,9 +86,18 @@ final class Contact {
     Optional<Problem> oldRelease(NodeId self, long now) {
         String text =
                 "node %s runs Quorate 0.3.0 or older, and node %s serves only peers of 0.4.0 and later";
-        return oldReleaseNanos.isPresent() && now - oldReleaseNanos.getAsLong() < RECENT_NANOS
+        return isOldRelease(now)
                 ? problem(Kind.OLD_RELEASE, text.formatted(node, self))
                 : Optional.empty();
+    }
+
+    /** Whether a release before 0.4.0 uses the ID, and no node that sends hellos does. */
+    boolean isOnlyOldRelease(long now) {
+        return isOldRelease(now) && (hello == null || !isRecent(now));
+    }
+
+    private boolean isOldRelease(long now) {
+        return oldReleaseNanos.isPresent() && now - oldReleaseNanos.getAsLong() < RECENT_NANOS;
     }
 
     boolean isRecent(long now) {

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A node's transport, which delivers only the envelopes of peers that have the node's history. It
- * restricts no sending: a node of another history drops what it gets, as this one does.
+ * sends to all but old releases: a node of another history drops what it gets, as this one does.
  */
 public final class HistoryGate implements ReplicaRuntime.Gate {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryGate.class);
@@ -326,7 +326,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
 
     @Override
     public boolean send(Channel channel, Envelope envelope) {
-        return transport.send(channel, envelope);
+        return handshake.maySendTo(envelope.to()) && transport.send(channel, envelope);
     }
 
     @Override

@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Exchanges hellos with the peers, and grants a pass to those with the same history. Used on one
@@ -46,6 +48,8 @@ final class HistoryHandshake {
     private Optional<Problem> waiting = Optional.empty();
 
     private long changedNanos;
+
+    private volatile Set<NodeId> oldReleases = Set.of();
 
     HistoryHandshake(
             ClusterId cluster,
@@ -124,16 +128,16 @@ final class HistoryHandshake {
 
     private Bootstrap.Survey survey(List<NodeId> peers, long now) {
         List<Hello> hellos = new ArrayList<>();
-        List<Problem> oldReleases = new ArrayList<>();
+        List<Problem> old = new ArrayList<>();
         for (Contact contact : contacts.values()) {
             if (contact.isRecent(now)) {
                 contact.lastHello().ifPresent(hellos::add);
             }
-            contact.oldRelease(store.self().node(), now).ifPresent(oldReleases::add);
+            contact.oldRelease(store.self().node(), now).ifPresent(old::add);
         }
         return new Bootstrap.Survey(
                 hellos,
-                oldReleases,
+                old,
                 transport.links().stream().filter(link -> peers.contains(link.peer())).toList());
     }
 
@@ -161,6 +165,10 @@ final class HistoryHandshake {
     long send(Membership current, List<NodeId> peers, long now) {
         long interval = now - changedNanos < EAGER_NANOS ? EAGER_INTERVAL_NANOS : INTERVAL_NANOS;
         peers.forEach(this::contact);
+        oldReleases =
+                contacts.keySet().stream()
+                        .filter(node -> contact(node).isOnlyOldRelease(now))
+                        .collect(Collectors.toUnmodifiableSet());
         boolean areSettled = true;
         for (Map.Entry<NodeId, Contact> each : contacts.entrySet()) {
             Contact contact = each.getValue();
@@ -206,7 +214,17 @@ final class HistoryHandshake {
     }
 
     private void send(NodeId to, Hello hello) {
-        transport.send(Channel.MESSAGES, hello.envelopeTo(to, cluster));
+        if (maySendTo(to)) {
+            transport.send(Channel.MESSAGES, hello.envelopeTo(to, cluster));
+        }
+    }
+
+    /**
+     * False for a release before 0.4.0. It would take a member that sends, but answers none of its
+     * requests, for one without programs, and refuse their calls. May be called on any thread.
+     */
+    boolean maySendTo(NodeId node) {
+        return !oldReleases.contains(node);
     }
 
     List<Problem> problems(Membership current, List<NodeId> peers, long now) {

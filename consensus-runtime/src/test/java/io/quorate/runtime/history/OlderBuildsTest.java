@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.HistoryStatus.Kind;
 import io.quorate.api.NodeId;
@@ -115,12 +116,26 @@ class OlderBuildsTest {
     }
 
     @Test
+    void anOldPeerIsSentNothing() {
+        hasMet("a1", "a2");
+        Node node = rig.start("a1", MAJORITY, voters("a", 1, 2));
+        passes(node, FROM_TWO, incarnation("a2"));
+        long sent = rig.hellos;
+
+        rig.pass(Duration.ofSeconds(3));
+        node.gate.send(Channel.MESSAGES, GateRig.message(ONE, TWO));
+
+        assertThat(rig.hellos).isEqualTo(sent);
+    }
+
+    @Test
     void anOldStrangerDoesNotShutOutThePeerWithItsNumber() {
         Node node = upgradedFirst();
         hasMet("a2", "a1", "a3");
         rig.start(MAJORITY, "a2");
 
         assertThat(passes(node, FROM_TWO, incarnation("b2"))).isFalse();
+        assertThat(node.gate.send(Channel.MESSAGES, GateRig.message(ONE, TWO))).isTrue();
         assertThat(rig.passes("a2", "a1")).isTrue();
     }
 
