@@ -90,9 +90,14 @@ final class Bench implements Effects<PaxosMessage> {
 
     /** Elections after 100 ms. */
     static PaxosConfig config(String quorum) {
+        return config(quorum, 2);
+    }
+
+    /** Elections after five heartbeats. */
+    static PaxosConfig config(String quorum, int heartbeatTicks) {
         return new PaxosConfig(
-                2,
-                10,
+                heartbeatTicks,
+                5 * heartbeatTicks,
                 quorum,
                 8,
                 10_000,

@@ -9,8 +9,6 @@ import io.quorate.paxos.core.PaxosMessage.Accepted;
 import io.quorate.paxos.core.PaxosMessage.LeadNow;
 import io.quorate.paxos.core.PaxosMessage.QuorumRead;
 import io.quorate.paxos.core.PaxosMessage.Range;
-import io.quorate.runtime.core.CatchUpLog;
-import io.quorate.runtime.core.Priority;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,21 +16,7 @@ import org.junit.jupiter.api.Test;
 /** When followers learn that a slot is chosen, with five ticks to a heartbeat as in a real node. */
 class PaxosNoticeTest {
 
-    private static final PaxosConfig CONFIG =
-            new PaxosConfig(
-                    5,
-                    25,
-                    "majority",
-                    8,
-                    10_000,
-                    1_000,
-                    10_000,
-                    10_000,
-                    1_000,
-                    5,
-                    CatchUpLog.BYTES_MAX,
-                    Priority.MAX,
-                    0);
+    private static final PaxosConfig CONFIG = Bench.config("majority", 5);
 
     private final Bench bench = Bench.of(3, CONFIG);
     private long ballot;
