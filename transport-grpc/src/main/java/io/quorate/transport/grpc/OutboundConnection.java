@@ -125,6 +125,8 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
                 NettyChannelBuilder.forTarget(PeerNameResolver.target(address))
                         .eventLoopGroup(loop)
                         .channelType(GrpcThreads.channelType())
+                        // A node that starts on this machine may need the connection's local port.
+                        .withOption(ChannelOption.SO_REUSEADDR, true)
                         .executor(context.threads().workers())
                         .offloadExecutor(context.threads().workers())
                         .withOption(

@@ -101,6 +101,8 @@ final class OutboundSocket {
             throw new IOException(failure);
         }
         socket = new Socket();
+        // A node that starts on this machine may need the connection's local port.
+        socket.setReuseAddress(true);
         return socket;
     }
 
