@@ -1108,6 +1108,29 @@
             </executions>
           </plugin>
           <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Maven Central demands Javadoc even of a module without API. In the others,
+                  Javadoc replaces this page. -->
+                <id>page-without-api</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <skip>${maven.javadoc.skip}</skip>
+                  <outputDirectory>${project.build.directory}/reports/apidocs</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}/packaging/no-api</directory>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.12.0</version>
             <configuration>
@@ -1116,6 +1139,53 @@
               <doclint>all,-missing</doclint>
               <!-- It would link to pages of the other modules below home, where there are none. -->
               <detectOfflineLinks>false</detectOfflineLinks>
+              <!-- The pages of uses would list hidden types. -->
+              <use>false</use>
+              <!-- The API of docs/VERSIONS.md. What is internal within it has the tag @hidden. -->
+              <sourceFileIncludes>
+                <include>io/quorate/admin/v1/*.java</include>
+                <include>io/quorate/api/*.java</include>
+                <include>io/quorate/api/session/*.java</include>
+                <include>io/quorate/api/support/*.java</include>
+                <include>io/quorate/bench/*.java</include>
+                <include>io/quorate/kv/*.java</include>
+                <include>io/quorate/kv/client/*.java</include>
+                <include>io/quorate/kv/grpc/*.java</include>
+                <include>io/quorate/kv/health/*.java</include>
+                <include>io/quorate/kv/program/*.java</include>
+                <include>io/quorate/kv/protocol/*.java</include>
+                <include>io/quorate/kv/protocol/batch/*.java</include>
+                <include>io/quorate/kv/rocksdb/*.java</include>
+                <include>io/quorate/kv/state/*.java</include>
+                <include>io/quorate/kv/thrift/*.java</include>
+                <include>io/quorate/kv/v1/*.java</include>
+                <include>io/quorate/micrometer/*.java</include>
+                <include>io/quorate/runtime/*.java</include>
+                <include>io/quorate/runtime/core/*.java</include>
+                <include>io/quorate/runtime/generation/*.java</include>
+                <include>io/quorate/runtime/host/*.java</include>
+                <include>io/quorate/runtime/node/*.java</include>
+                <include>io/quorate/runtime/repair/*.java</include>
+                <include>io/quorate/runtime/restore/*.java</include>
+                <include>io/quorate/runtime/session/*.java</include>
+                <include>io/quorate/runtime/storage/*.java</include>
+                <include>io/quorate/spring/*.java</include>
+                <include>io/quorate/testkit/client/*.java</include>
+                <include>io/quorate/testkit/engine/*.java</include>
+                <include>io/quorate/testkit/history/*.java</include>
+                <include>io/quorate/testkit/kv/*.java</include>
+                <include>io/quorate/testkit/net/*.java</include>
+                <include>io/quorate/testkit/race/*.java</include>
+                <include>io/quorate/testkit/search/*.java</include>
+                <include>io/quorate/testkit/sim/*.java</include>
+                <include>io/quorate/testkit/storage/*.java</include>
+                <include>io/quorate/testkit/submit/*.java</include>
+                <include>io/quorate/testkit/transport/*.java</include>
+                <include>io/quorate/transport/grpc/*.java</include>
+                <include>io/quorate/transport/inmemory/*.java</include>
+                <include>io/quorate/transport/net/*.java</include>
+                <include>io/quorate/transport/thrift/*.java</include>
+              </sourceFileIncludes>
             </configuration>
             <executions>
               <execution>

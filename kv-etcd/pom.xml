@@ -115,10 +115,6 @@
     </dependency>
   </dependencies>
 
-  <properties>
-    <lint.generated>,-exports</lint.generated>
-  </properties>
-
   <build>
     <plugins>
       <plugin>

@@ -336,8 +336,11 @@
             <configuration>
               <!-- As modules, the jar and its dependencies would have the same packages. -->
               <legacyMode>true</legacyMode>
+              <overview>${maven.multiModuleProjectDirectory}/consensus-api/src/main/javadoc/overview.html</overview>
               <sourceFileIncludes>
-                <include>io/quorate/api/**/*.java</include>
+                <include>io/quorate/api/*.java</include>
+                <include>io/quorate/api/session/*.java</include>
+                <include>io/quorate/api/support/*.java</include>
               </sourceFileIncludes>
             </configuration>
           </plugin>

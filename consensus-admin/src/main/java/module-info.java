@@ -1,6 +1,6 @@
 /**
  * The admin port and the cluster page of any group. An application opens them through its builder.
- * The exported packages are internal: the key-value server and the command use them.
+ * The module has no API of its own.
  */
 module io.quorate.admin {
     requires transitive io.quorate.admin.protocol;
@@ -21,11 +21,12 @@ module io.quorate.admin {
     // gRPC's jars are automatic modules, which cannot declare that they need this.
     requires io.netty.codec.http2;
 
-    exports io.quorate.admin.access;
-    exports io.quorate.admin.json;
-    exports io.quorate.admin.page;
-    exports io.quorate.admin.service;
-    exports io.quorate.admin.status;
+    // For Quorate's jars that are no modules, such as the server. Only at run time.
+    opens io.quorate.admin.access;
+    opens io.quorate.admin.json;
+    opens io.quorate.admin.page;
+    opens io.quorate.admin.service;
+    opens io.quorate.admin.status;
 
     provides io.quorate.api.AdminPortProvider with
             io.quorate.admin.port.GrpcAdminPortProvider;

@@ -1,13 +1,20 @@
 /**
  * The contracts of Quorate: engines, state machines, transports, storage, and their common types.
  */
+// The modules that it exports to are compiled later.
+@SuppressWarnings("module")
 module io.quorate.api {
     requires static transitive org.jspecify;
 
     exports io.quorate.api;
-    exports io.quorate.api.library;
     exports io.quorate.api.session;
     exports io.quorate.api.support;
+    exports io.quorate.api.library to
+            io.quorate.admin,
+            io.quorate.paxos,
+            io.quorate.raft,
+            io.quorate.transport.grpc,
+            io.quorate.transport.thrift;
 
     uses io.quorate.api.AdminPortProvider;
     uses io.quorate.api.CheckpointFormat;

@@ -1,4 +1,6 @@
-/** Scheduled backups of any group. The exported packages are internal. */
+/** Scheduled backups of any group. The module has no API of its own. */
+// The modules that it exports to are compiled later.
+@SuppressWarnings("module")
 module io.quorate.backup {
     requires transitive io.quorate.api;
     requires transitive io.quorate.runtime;
@@ -9,10 +11,14 @@ module io.quorate.backup {
     requires org.slf4j;
     requires static transitive org.jspecify;
 
-    exports io.quorate.backup.archive;
-    exports io.quorate.backup.restore;
-    exports io.quorate.backup.schedule;
-    exports io.quorate.backup.store;
+    exports io.quorate.backup.store to
+            io.quorate.backup.s3store;
+
+    // For Quorate's jars that are no modules, such as the server. Only at run time.
+    opens io.quorate.backup.archive;
+    opens io.quorate.backup.restore;
+    opens io.quorate.backup.schedule;
+    opens io.quorate.backup.store;
 
     uses io.quorate.backup.store.ObjectStoreProvider;
 

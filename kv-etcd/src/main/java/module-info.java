@@ -14,8 +14,6 @@ module io.quorate.kv.etcd {
     requires org.slf4j;
     requires static transitive org.jspecify;
 
-    exports io.quorate.kv.etcd;
-
     provides io.quorate.kv.migration.MigrationProvider with
             io.quorate.kv.etcd.migrate.EtcdMigrationProvider;
     provides io.quorate.kv.program.KvProgram with

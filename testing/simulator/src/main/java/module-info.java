@@ -7,7 +7,6 @@ module io.quorate.simulator {
     requires static transitive org.jspecify;
 
     exports io.quorate.testkit.history;
-    exports io.quorate.testkit.people;
     exports io.quorate.testkit.race;
     exports io.quorate.testkit.search;
     exports io.quorate.testkit.sim;

@@ -4,7 +4,9 @@ import java.nio.file.Path;
 
 /**
  * What the module {@code consensus-admin} adds: the port that {@link ReplicaBuilder#admin} opens.
- * Applications neither call nor implement this interface, and it may change in any release.
+ * Internal.
+ *
+ * @hidden
  */
 public interface AdminPortProvider extends Provider {
 
@@ -18,10 +20,11 @@ public interface AdminPortProvider extends Provider {
     Port open(Plan plan);
 
     /**
-     * A port, and the node that it belongs to.
+     * A port, and the node that it belongs to. Internal.
      *
      * @param transport the name of the node's transport
      * @param storage the name of its storage
+     * @hidden
      */
     record Plan(
             NodeId self,
@@ -31,7 +34,11 @@ public interface AdminPortProvider extends Provider {
             String storage,
             Path folder) {}
 
-    /** An open port. */
+    /**
+     * An open port. Internal.
+     *
+     * @hidden
+     */
     interface Port extends AutoCloseable {
 
         /** Serves a replica on its own. */

@@ -36,6 +36,8 @@ public final class Burst {
     /**
      * Internal. Runs calls that may block as a burst. They get a task by which another thread can
      * end it early.
+     *
+     * @hidden
      */
     public static void runEndable(Consumer<Runnable> calls) {
         Burst burst = new Burst();

@@ -5,13 +5,21 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Where a replica runs its application's queries and callbacks. Internal. */
+/**
+ * Where a replica runs its application's queries and callbacks. Internal.
+ *
+ * @hidden
+ */
 public interface Callbacks {
 
     /** Runs them on whichever thread completes a call. */
     Callbacks IN_PLACE = () -> (task, bytes) -> task.run();
 
-    /** Runs what follows one call. */
+    /**
+     * Runs what follows one call. Internal.
+     *
+     * @hidden
+     */
     interface Target extends Executor {
 
         /**

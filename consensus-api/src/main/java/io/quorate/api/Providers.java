@@ -57,6 +57,7 @@ public final class Providers<P extends Provider> {
      * loader of {@code type}, its jars are searched only once. Internal.
      *
      * @throws ConsensusException as {@link #load(String, ServiceLoader)} does
+     * @hidden
      */
     public static <P extends Provider> Providers<P> ofType(String kind, Class<P> type) {
         Providers.class.getModule().addUses(type);

@@ -319,7 +319,11 @@ public final class Replica implements AutoCloseable {
         return transport.links();
     }
 
-    /** As {@link Storage#timeSyncs}, for a replica with a storage of its own. Internal. */
+    /**
+     * As {@link Storage#timeSyncs}, for a replica with a storage of its own. Internal.
+     *
+     * @hidden
+     */
     public void timeSyncs(LongConsumer listener) {
         group.timeSyncs(listener);
     }

@@ -99,7 +99,11 @@ public final class ReplicaBuilder {
         return this;
     }
 
-    /** Sets what creates the selected transport, in place of its provider. Internal. */
+    /**
+     * Sets what creates the selected transport, in place of its provider. Internal.
+     *
+     * @hidden
+     */
     public ReplicaBuilder transportFactory(
             BiFunction<TransportProvider, TransportContext, Transport> creator) {
         transportFactory = creator;

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the module {@code consensus-runtime} adds to a {@link Replica}: its history, sessions,
- * operations, and the repair of logs. Each of Quorate's engines depends on that module.
- * Applications neither call nor implement this interface, and it may change in any release.
+ * operations, and the repair of logs. Each of Quorate's engines depends on that module. Internal.
+ *
+ * @hidden
  */
 public interface ReplicaRuntime {
 
@@ -51,11 +52,12 @@ public interface ReplicaRuntime {
     Node startNode(NodePlan plan);
 
     /**
-     * The configuration of a replica, after {@link ReplicaBuilder} has checked it.
+     * The configuration of a replica, after {@link ReplicaBuilder} has checked it. Internal.
      *
      * @param storageContext names the cluster, the node, the engine and the folder
      * @param transports creates the transport, given two values for its handshake: {@link
      *     Handshake#incarnation} and an engine name
+     * @hidden
      */
     record ReplicaPlan(
             StorageContext storageContext,
@@ -92,12 +94,13 @@ public interface ReplicaRuntime {
     }
 
     /**
-     * The configuration of a node, after {@link ReplicaNodeBuilder} has checked it.
+     * The configuration of a node, after {@link ReplicaNodeBuilder} has checked it. Internal.
      *
      * @param nodes this node, and the peers that it always connects to
      * @param engineSettings this node's settings for each engine, without defaults
      * @param transports creates the transport, given two values for its handshake: {@link
      *     Handshake#incarnation} and an engine name
+     * @hidden
      */
     record NodePlan(
             ClusterId cluster,
@@ -147,7 +150,11 @@ public interface ReplicaRuntime {
         }
     }
 
-    /** A transport that delivers only the envelopes of peers with this node's history. */
+    /**
+     * A transport that delivers only the envelopes of peers with this node's history. Internal.
+     *
+     * @hidden
+     */
     interface Gate extends Transport {
 
         /** The initial members to give to the engine: the founders, if they are known. */
@@ -167,7 +174,11 @@ public interface ReplicaRuntime {
         HistoryStatus status();
     }
 
-    /** The groups of a node. {@link ReplicaNode} documents the methods. */
+    /**
+     * The groups of a node. {@link ReplicaNode} documents the methods. Internal.
+     *
+     * @hidden
+     */
     interface Node extends AutoCloseable {
         Group add(
                 int group,
@@ -214,7 +225,11 @@ public interface ReplicaRuntime {
         void close();
     }
 
-    /** A running replica: one on its own, or an open group of a {@link Node}. */
+    /**
+     * A running replica: one on its own, or an open group of a {@link Node}. Internal.
+     *
+     * @hidden
+     */
     interface Group extends AutoCloseable {
         ConsensusEngine engine();
 
@@ -253,7 +268,11 @@ public interface ReplicaRuntime {
         void close();
     }
 
-    /** Serves a replica's commands and reads, and retries them through elections. */
+    /**
+     * Serves a replica's commands and reads, and retries them through elections. Internal.
+     *
+     * @hidden
+     */
     interface Sessions extends AutoCloseable {
 
         /**
@@ -306,7 +325,11 @@ public interface ReplicaRuntime {
         void close();
     }
 
-    /** Finds and repairs damage in a replica's log and snapshots. */
+    /**
+     * Finds and repairs damage in a replica's log and snapshots. Internal.
+     *
+     * @hidden
+     */
     interface LogRepair {
 
         /** A provider that opens the storage with the redundant files that a repair needs. */

@@ -78,6 +78,8 @@ public interface Storage extends AutoCloseable {
      * Reports from now on how many nanoseconds each write and sync of the log takes, on the thread
      * that does it, and before the records count as durable. Replaces an earlier listener.
      * Internal.
+     *
+     * @hidden
      */
     default void timeSyncs(LongConsumer listener) {}
 

@@ -49,7 +49,7 @@ record ClassUses(String name, Set<String> uses) {
         return classes;
     }
 
-    private static List<ClassUses> below(Path folder) throws IOException {
+    static List<ClassUses> below(Path folder) throws IOException {
         List<ClassUses> classes = new ArrayList<>();
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {

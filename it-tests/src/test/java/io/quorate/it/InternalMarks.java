@@ -36,6 +36,10 @@ final class InternalMarks {
         this.modules = modules;
     }
 
+    static boolean isIn(String comment) {
+        return MARK.matcher(comment).find();
+    }
+
     /** Whether a class is marked, or its package, or a class around it. */
     boolean cover(String binaryName) {
         String folder = binaryName.substring(0, binaryName.lastIndexOf('.'));
@@ -104,7 +108,7 @@ final class InternalMarks {
     private static void collect(Trees trees, TreePath path, String prefix, Set<String> marked) {
         String name = prefix + nameOf(path.getLeaf());
         String comment = trees.getDocComment(path);
-        if (comment != null && MARK.matcher(comment).find()) {
+        if (comment != null && isIn(comment)) {
             marked.add(name);
         }
         if (path.getLeaf() instanceof ClassTree type) {

@@ -127,7 +127,11 @@ public interface KvDatabase extends AutoCloseable {
      */
     CompletionStage<ChangePage> changes(ChangeQuery query, ReadMode mode);
 
-    /** All {@link #changes} that this node has applied, if it can tell them at once. Internal. */
+    /**
+     * All {@link #changes} that this node has applied, if it can tell them at once. Internal.
+     *
+     * @hidden
+     */
     default Optional<ChangePage> appliedChanges(ChangeQuery query) {
         return Optional.empty();
     }

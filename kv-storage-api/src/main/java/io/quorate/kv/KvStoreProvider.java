@@ -22,6 +22,8 @@ public interface KvStoreProvider extends Provider {
     /**
      * As {@link #open}, for one of many stores that share the memory and the file descriptors of
      * the node's {@code first} store, which this provider has opened. Internal.
+     *
+     * @hidden
      */
     default KvStore openBeside(KvStore first, KvStoreContext context) {
         return open(context);

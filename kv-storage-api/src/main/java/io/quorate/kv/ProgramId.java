@@ -19,7 +19,11 @@ public record ProgramId(String name, int version) {
         }
     }
 
-    /** Whether a text is 1 to {@code lengthMax} lower-case letters, digits or '-'. Internal. */
+    /**
+     * Whether a text is 1 to {@code lengthMax} lower-case letters, digits or '-'. Internal.
+     *
+     * @hidden
+     */
     public static boolean isName(String text, int lengthMax) {
         boolean isName = !text.isEmpty() && text.length() <= lengthMax;
         for (int i = 0; isName && i < text.length(); i++) {

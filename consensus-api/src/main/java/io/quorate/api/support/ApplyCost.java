@@ -6,6 +6,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Measures how long the state machine takes for a command, and derives how many keep it busy. The
  * apply thread records batches, and any may read it. Internal.
+ *
+ * @hidden
  */
 public final class ApplyCost {
 
@@ -31,9 +33,17 @@ public final class ApplyCost {
     private volatile int window = Integer.MAX_VALUE;
     private volatile int batchMax = Integer.MAX_VALUE;
 
-    /** An engine that measures the cost. */
+    /**
+     * An engine that measures the cost. Internal.
+     *
+     * @hidden
+     */
     public interface Source {
-        /** Internal. Empty while nothing is applied. */
+        /**
+         * Internal. Empty while nothing is applied.
+         *
+         * @hidden
+         */
         Optional<ApplyCost> applyCost();
     }
 

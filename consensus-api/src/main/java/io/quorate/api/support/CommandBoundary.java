@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The point between two commands of a batch. There a replica sees that its state machine makes
  * progress, and ends a batch that has outlasted its closing. Internal.
+ *
+ * @hidden
  */
 public final class CommandBoundary {
 

@@ -3,7 +3,11 @@ package io.quorate.api.support;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/** Finds what a future has failed with. Internal. */
+/**
+ * Finds what a future has failed with. Internal.
+ *
+ * @hidden
+ */
 public final class FutureFailure {
 
     private FutureFailure() {}

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the open parts of a replica, and closes them in the reverse order of their opening.
  * Internal.
+ *
+ * @hidden
  */
 public final class OpenParts implements AutoCloseable {
 

@@ -14,6 +14,8 @@ import java.util.function.LongSupplier;
  *
  * <p>An overloaded queue holds just enough to keep its server busy, until it has refused nothing
  * for a while, or has run dry.
+ *
+ * @hidden
  */
 public final class OverloadDetector {
 

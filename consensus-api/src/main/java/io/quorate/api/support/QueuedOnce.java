@@ -7,6 +7,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * A task that any thread may request, and that waits in its executor at most once. Internal.
  *
  * <p>Invariant: after each request, a run of the task begins, unless the executor has stopped.
+ *
+ * @hidden
  */
 public final class QueuedOnce {
 

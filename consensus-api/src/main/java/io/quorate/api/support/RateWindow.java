@@ -6,6 +6,8 @@ import java.time.Duration;
  * Bounds the commands or bytes in flight by those that have succeeded within a horizon. So they
  * fill a long link, but queue before any bottleneck for only about that horizon. Internal, and not
  * thread-safe.
+ *
+ * @hidden
  */
 public final class RateWindow {
 

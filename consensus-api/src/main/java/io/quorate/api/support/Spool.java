@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Bytes of any length, which are first written and then read. Full blocks go to a file in the
  * {@link SpoolFolder}. Those that the disk refuses stay in the heap, and may take half of what is
  * free there. Used by one thread at a time. Internal.
+ *
+ * @hidden
  */
 public final class Spool extends OutputStream {
 

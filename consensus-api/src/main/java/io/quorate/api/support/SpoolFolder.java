@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where a {@link Spool} keeps its file. It reaches the state machine through the calling thread,
  * and so passes any wrapper of the application's. Internal.
+ *
+ * @hidden
  */
 public final class SpoolFolder {
 
@@ -21,7 +23,11 @@ public final class SpoolFolder {
 
     private static final ThreadLocal<SpoolFolder> CURRENT = ThreadLocal.withInitial(() -> NONE);
 
-    /** A call of a state machine. */
+    /**
+     * A call of a state machine. Internal.
+     *
+     * @hidden
+     */
     public interface Call<T, E extends Exception> {
         T run() throws E;
     }

@@ -11,7 +11,11 @@ import javax.crypto.spec.PBEParameterSpec;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 
-/** Makes a private key and its certificates usable for TLS. Internal. */
+/**
+ * Makes a private key and its certificates usable for TLS. Internal.
+ *
+ * @hidden
+ */
 public final class TlsKeys {
 
     private static final char[] NO_PASSWORD = {};

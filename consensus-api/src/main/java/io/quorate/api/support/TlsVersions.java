@@ -1,6 +1,10 @@
 package io.quorate.api.support;
 
-/** The versions of TLS that peers, client ports and admin ports accept. Internal. */
+/**
+ * The versions of TLS that peers, client ports and admin ports accept. Internal.
+ *
+ * @hidden
+ */
 public final class TlsVersions {
 
     private TlsVersions() {}

@@ -7,6 +7,8 @@ package io.quorate.runtime.core;
  * depend on what a follower applies, as with a lock or a queue.
  *
  * <p>Invariant: a notice is due at most one pause after the commit.
+ *
+ * @hidden
  */
 public final class CommitNotice {
 

@@ -14,6 +14,7 @@ import java.util.List;
  * Internal: the log and the snapshot with which an engine begins after a position.
  *
  * @param log the number of both in the storage
+ * @hidden
  */
 public record FirstStorage(int log, long position, Beginning beginning) {
 

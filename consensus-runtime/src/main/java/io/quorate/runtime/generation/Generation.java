@@ -61,7 +61,11 @@ public record Generation(
                 && start == other.start;
     }
 
-    /** Internal. */
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public void writeTo(DataOutputStream out) throws IOException {
         out.writeInt(number);
         out.writeUTF(engine);
@@ -75,7 +79,11 @@ public record Generation(
         out.writeUTF(origin);
     }
 
-    /** Internal. */
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public static Generation readFrom(DataInputStream in) throws IOException {
         return new Generation(
                 in.readInt(),

@@ -65,6 +65,7 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
      * would hand the no-op of a {@link SwitchableEngine} to their state machines. Internal.
      *
      * @param noOp proposes a command that no member's state machine sees
+     * @hidden
      */
     public static CompletionStage<JoinPoint> take(
             SwitchableEngine leader,

@@ -18,6 +18,8 @@ import java.util.TreeMap;
  * Seal.Resume}, and the next generation begins above all positions that the saved group may have
  * reached. It has the number 1, so a node that was not restored, and is in generation 0, takes no
  * part in it.
+ *
+ * @hidden
  */
 public record RestoredGeneration(EngineProvider engine, Settings settings, Membership members) {
 

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A callback may wait for a call that it makes. So while it runs, the results of its calls do
  * not queue behind it, but take a {@link CallbackLane} of their own.
+ *
+ * @hidden
  */
 public final class CallbackThreads implements Callbacks, AutoCloseable {
 

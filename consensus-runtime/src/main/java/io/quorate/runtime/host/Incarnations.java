@@ -23,12 +23,17 @@ public final class Incarnations {
      * @param peers the incarnation of each peer
      * @param isEstablished whether the node was allowed to send protocol messages
      * @param isReplacement whether the storage replaces a lost one
+     * @hidden
      */
     public record Known(Map<NodeId, UUID> peers, boolean isEstablished, boolean isReplacement) {}
 
     private Incarnations() {}
 
-    /** Reads a metadata record. That of an engine with a host of its own has nothing. Internal. */
+    /**
+     * Reads a metadata record. That of an engine with a host of its own has nothing. Internal.
+     *
+     * @hidden
+     */
     public static Known known(Optional<Bytes> note) {
         try {
             return note.map(KnownBoots::decode).orElseGet(KnownBoots::new).summary();
@@ -37,7 +42,11 @@ public final class Incarnations {
         }
     }
 
-    /** Whether an envelope is a message of the boot handshake. Internal. */
+    /**
+     * Whether an envelope is a message of the boot handshake. Internal.
+     *
+     * @hidden
+     */
     public static boolean isHandshake(Envelope envelope) {
         return (envelope.group() == 0 || envelope.group() == ReservedGroups.HOSTED_BOOTS)
                 && envelope.generation() != Integer.MAX_VALUE

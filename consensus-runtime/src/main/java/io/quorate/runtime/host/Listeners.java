@@ -8,7 +8,11 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The listeners of an engine. Thread-safe. Internal. */
+/**
+ * The listeners of an engine. Thread-safe. Internal.
+ *
+ * @hidden
+ */
 public final class Listeners {
 
     private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);

@@ -393,7 +393,11 @@ public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane, Apply
         listeners.add(listener);
     }
 
-    /** Internal. */
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public Listeners listeners() {
         return listeners;
     }

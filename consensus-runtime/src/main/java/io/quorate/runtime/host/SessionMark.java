@@ -2,7 +2,11 @@ package io.quorate.runtime.host;
 
 import io.quorate.api.Bytes;
 
-/** The prefix of the commands that {@code submit} makes. Internal; not part of the API. */
+/**
+ * The prefix of the commands that {@code submit} makes. Internal; not part of the API.
+ *
+ * @hidden
+ */
 public final class SessionMark {
     public static final Bytes BYTES = Bytes.wrap(new byte[] {0, -11, 83, 117, 98, 45, -62, 113});
 

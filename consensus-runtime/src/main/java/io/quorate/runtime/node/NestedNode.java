@@ -34,6 +34,8 @@ import java.util.function.BiFunction;
  *
  * <p>A node that has lost this log keeps its ID. That is safe because it begins without groups, and
  * gets one back only as a learner; see the package {@code placement}.
+ *
+ * @hidden
  */
 public final class NestedNode implements AutoCloseable {
 
@@ -47,9 +49,10 @@ public final class NestedNode implements AutoCloseable {
     private List<Member> witnesses = List.of();
 
     /**
-     * Which log a node has, and how far it has got.
+     * Which log a node has, and how far it has got. Internal.
      *
      * @param writes decreases only if data is lost
+     * @hidden
      */
     public record LogMark(UUID incarnation, long writes) {
         static LogMark of(SharedStorage log) {
@@ -59,7 +62,9 @@ public final class NestedNode implements AutoCloseable {
 
     /**
      * Decides whether a node may start on a log, before its boot is recorded there. Either method
-     * refuses by throwing.
+     * refuses by throwing. Internal.
+     *
+     * @hidden
      */
     public interface LogCheck {
         void accept(LogMark found);
@@ -71,7 +76,11 @@ public final class NestedNode implements AutoCloseable {
         long number();
     }
 
-    /** The members of a group, as its leader has confirmed them with a decided no-op. */
+    /**
+     * The members of a group, as its leader has confirmed them with a decided no-op. Internal.
+     *
+     * @hidden
+     */
     public static final class Confirmed {
         private final int group;
         private final NodeMessage.Members answer;
@@ -91,7 +100,11 @@ public final class NestedNode implements AutoCloseable {
         }
     }
 
-    /** A replica that is built, and that its owner starts and closes. */
+    /**
+     * A replica that is built, and that its owner starts and closes. Internal.
+     *
+     * @hidden
+     */
     public final class Hosted implements AutoCloseable {
         private final HostedGroup hosted;
 
@@ -100,6 +113,8 @@ public final class NestedNode implements AutoCloseable {
         }
 
         /** Start and close it only through this object. */
+        // Internal, like the types that it names.
+        @SuppressWarnings("exports")
         public Group group() {
             return hosted.group();
         }

@@ -35,7 +35,13 @@ public record NodeEnvironment(
                 .flatMap(EngineProvider::logFormat);
     }
 
-    /** Puts the gate that keeps other histories out before a node's transport. Internal. */
+    /**
+     * Puts the gate that keeps other histories out before a node's transport. Internal.
+     *
+     * @hidden
+     */
+    // Internal, like the types that it names.
+    @SuppressWarnings("exports")
     public ReplicaRuntime.Gate gate(
             ReplicaRuntime.NodePlan plan, HistoryStore store, Transport transport) {
         if (transport instanceof NestedTransport guarded) {

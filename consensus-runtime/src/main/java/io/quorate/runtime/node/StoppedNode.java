@@ -17,7 +17,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Internal: the storage of a stopped node with many groups. No file changes. */
+/**
+ * Internal: the storage of a stopped node with many groups. No file changes.
+ *
+ * @hidden
+ */
 public final class StoppedNode implements AutoCloseable {
     private static final LogListener NO_WRITES =
             new LogListener() {

@@ -19,6 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Internal: one group in the storage of a stopped node, for reading or a dry run. No file changes.
+ *
+ * @hidden
  */
 public final class StoppedReplica implements Storage {
 

@@ -47,7 +47,11 @@ public interface LogDirectory {
      */
     String advice(int name);
 
-    /** The gaps of a log; empty unless it awaits its repair. Internal. */
+    /**
+     * The gaps of a log; empty unless it awaits its repair. Internal.
+     *
+     * @hidden
+     */
     default Optional<LogGaps> gaps(int name) {
         return Optional.empty();
     }

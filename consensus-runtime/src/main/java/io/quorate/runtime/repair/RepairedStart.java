@@ -6,7 +6,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Starts a node after as many repairs as it takes. Internal. */
+/**
+ * Starts a node after as many repairs as it takes. Internal.
+ *
+ * @hidden
+ */
 public final class RepairedStart {
 
     /**

@@ -18,7 +18,13 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
-/** Internal: an application's folders on this machine. {@link Backups} documents the methods. */
+/**
+ * Internal: an application's folders on this machine. {@link Backups} documents the methods.
+ *
+ * @hidden
+ */
+// Internal, like the types that it names.
+@SuppressWarnings("exports")
 public final class DataFolders {
 
     /** What a recovery has salvaged, in a survivor's folder, until all folders have a copy. */

@@ -340,6 +340,8 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     /**
      * As {@link #proposeBlank}, for a learner that joins again, and answers nothing until it has.
      * Internal.
+     *
+     * @hidden
      */
     public CompletionStage<ProposalResult> proposeBlankFor(NodeId learner) {
         return running().proposer.proposeBlank(Set.of(learner));
@@ -388,7 +390,11 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         lanes.close();
     }
 
-    /** Whether all members are known to apply this replica's commands in order. Internal. */
+    /**
+     * Whether all members are known to apply this replica's commands in order. Internal.
+     *
+     * @hidden
+     */
     public boolean keepsOrder() {
         return clocks.announcements().mayOrder();
     }

@@ -6,6 +6,8 @@ import java.util.OptionalLong;
 
 /**
  * Internal: reads the time in the snapshot of an application's group, without its state machine.
+ *
+ * @hidden
  */
 public final class SnapshotTime {
     private SnapshotTime() {}

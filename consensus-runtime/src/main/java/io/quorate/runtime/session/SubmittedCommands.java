@@ -4,7 +4,11 @@ import io.quorate.api.Bytes;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Internal: reads the commands in the log of an application's group, without its state. */
+/**
+ * Internal: reads the commands in the log of an application's group, without its state.
+ *
+ * @hidden
+ */
 public final class SubmittedCommands {
     private SubmittedCommands() {}
 

@@ -6,7 +6,11 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Internal: measures free disk space, and recognizes errors caused by a full disk. */
+/**
+ * Internal: measures free disk space, and recognizes errors caused by a full disk.
+ *
+ * @hidden
+ */
 public final class FreeSpace {
 
     /** The disk space that is reserved for the log and the state. Snapshots must not use it. */

@@ -15,7 +15,11 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
-/** Internal: opens stored snapshots as their files. */
+/**
+ * Internal: opens stored snapshots as their files.
+ *
+ * @hidden
+ */
 public final class SnapshotFiles {
     private SnapshotFiles() {}
 
@@ -24,6 +28,8 @@ public final class SnapshotFiles {
      *
      * @throws IOException also if it has been replaced
      */
+    // Internal, like the types that it names.
+    @SuppressWarnings("exports")
     public static StateFiles of(SnapshotStore store, SnapshotInfo info) throws IOException {
         Optional<StateFiles> checkpoint =
                 store instanceof FileSnapshotStore files

@@ -9,6 +9,8 @@ import java.util.function.LongSupplier;
 /**
  * Internal: the disk space that a temporary file may take in a folder: what is left after the needs
  * of the log and the state.
+ *
+ * @hidden
  */
 public final class SpareSpace {
 
@@ -18,7 +20,12 @@ public final class SpareSpace {
      */
     private static final long STEP_BYTES = 1L << 20;
 
-    /** A write would take more than the spare space. */
+    /**
+     * A write would take more than the spare space. Internal.
+     *
+     * @hidden
+     * @serial exclude
+     */
     public static final class ExhaustedException extends IOException {
         private static final long serialVersionUID = 1L;
 

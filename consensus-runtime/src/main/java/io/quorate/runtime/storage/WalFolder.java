@@ -8,7 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Internal: what a tool without a config can tell about a folder of the storage {@code wal}. */
+/**
+ * Internal: what a tool without a config can tell about a folder of the storage {@code wal}.
+ *
+ * @hidden
+ */
 public final class WalFolder {
 
     private WalFolder() {}

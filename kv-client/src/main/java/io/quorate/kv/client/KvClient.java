@@ -393,12 +393,20 @@ public final class KvClient implements AutoCloseable {
         return status(StatusRequest.newBuilder().setDigest(digest).build());
     }
 
-    /** As {@link #status(boolean)}, with all fields of the request. Internal. */
+    /**
+     * As {@link #status(boolean)}, with all fields of the request. Internal.
+     *
+     * @hidden
+     */
     public CompletableFuture<StatusReply> status(StatusRequest request) {
         return calls.read(KvMethod.STATUS, request);
     }
 
-    /** The load of the cluster, as {@code quorate top} shows it. Any node answers. Internal. */
+    /**
+     * The load of the cluster, as {@code quorate top} shows it. Any node answers. Internal.
+     *
+     * @hidden
+     */
     public CompletableFuture<TopReply> top(TopRequest request) {
         return calls.read(KvMethod.TOP, request);
     }

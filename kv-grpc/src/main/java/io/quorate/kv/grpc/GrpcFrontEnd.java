@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * A gRPC server for one {@link GrpcApi}, with the node's limits, TLS and health checks. Further
  * ports may share its threads and its limit of connections.
  */
+// Only the server uses it as a PortHost.
+@SuppressWarnings("exports")
 public final class GrpcFrontEnd implements PortHost {
 
     /** How long a client may be silent before the server sends it a keepalive ping. */
@@ -88,7 +90,11 @@ public final class GrpcFrontEnd implements PortHost {
         return serveAsHost(context, api);
     }
 
-    /** As {@link #serve}, for an API that opens further ports. Internal. */
+    /**
+     * As {@link #serve}, for an API that opens further ports. Internal.
+     *
+     * @hidden
+     */
     public static GrpcFrontEnd serveAsHost(FrontEndContext context, GrpcApi api) {
         return new GrpcFrontEnd(context, context.budget(), api);
     }

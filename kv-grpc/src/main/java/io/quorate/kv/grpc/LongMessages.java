@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * <p>gRPC copies a whole message before it sends the first byte. So it gets a small stand-in, which
  * keeps the message's place among the call's frames. On its way to the socket, the stand-in is
  * replaced by a payload that is read only as fast as HTTP/2's flow control lets it pass.
+ *
+ * @hidden
  */
 public final class LongMessages {
     static final Attributes.Key<Replacer> KEY = Attributes.Key.create("long-messages");

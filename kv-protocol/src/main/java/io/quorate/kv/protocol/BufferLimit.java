@@ -83,7 +83,11 @@ public final class BufferLimit {
         this.node = node;
     }
 
-    /** See {@link ClientBudget#ofNamespace}. Internal. */
+    /**
+     * See {@link ClientBudget#ofNamespace}. Internal.
+     *
+     * @hidden
+     */
     public BufferLimit ofNamespace(String name) {
         return node.namespaces.computeIfAbsent(name, absent -> new BufferLimit(node));
     }

@@ -25,6 +25,8 @@ public record ClientBudget(
      * The view of one further namespace. From the first call on, each namespace gets only a fair
      * share of the connections and the memory. The node's own budget is the view of the namespace
      * {@code default}. Internal.
+     *
+     * @hidden
      */
     public ClientBudget ofNamespace(String name) {
         return new ClientBudget(limits, connections.ofNamespace(name), buffers.ofNamespace(name));
@@ -33,6 +35,8 @@ public record ClientBudget(
     /**
      * Counts a connection for this view's namespace, and no longer for another. Returns false if
      * the namespace has its share already; the connection must then be refused. Internal.
+     *
+     * @hidden
      */
     public boolean admit(ConnectionLimit.Permit permit) {
         return permit.assignTo(connections);

@@ -10,6 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Invariant: an item that {@link #add} has accepted is among those that {@link #close} returns,
  * unless it was removed. An item that is refused during a close may be among them too, so ending it
  * twice must do no harm.
+ *
+ * @hidden
  */
 public final class ClosableSet<T> {
 

@@ -80,7 +80,11 @@ public final class ConnectionLimit {
         }
     }
 
-    /** Sets the source of the number of further namespaces. It must not block. Internal. */
+    /**
+     * Sets the source of the number of further namespaces. It must not block. Internal.
+     *
+     * @hidden
+     */
     public synchronized void shareAmong(IntSupplier count) {
         namespaceCount = count;
     }

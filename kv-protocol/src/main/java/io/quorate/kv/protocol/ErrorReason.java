@@ -3,7 +3,11 @@ package io.quorate.kv.protocol;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.v1.ErrorDetail;
 
-/** The reasons in an {@link ErrorDetail}, which tell errors of one code apart. Internal. */
+/**
+ * The reasons in an {@link ErrorDetail}, which tell errors of one code apart. Internal.
+ *
+ * @hidden
+ */
 public enum ErrorReason {
     /** It is the namespace's quota that is full, not a disk. */
     QUOTA_FULL(KvErrorCode.DISK_FULL, " has no room in its quota of "),

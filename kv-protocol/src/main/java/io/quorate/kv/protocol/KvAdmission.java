@@ -26,6 +26,8 @@ public interface KvAdmission {
     /**
      * The budget of the caller's namespace, which its connection and its calls count for; empty if
      * there is only that of the node. Internal.
+     *
+     * @hidden
      */
     default Optional<ClientBudget> budgetOf(KvCaller caller) {
         return Optional.empty();

@@ -48,10 +48,15 @@ public interface KvFrontEndProvider extends Provider {
      * The size of the command for a protocol's largest request. Internal.
      *
      * @param settings the protocol's settings that determine it
+     * @hidden
      */
     record CommandNeed(List<String> settings, int bytes) {}
 
-    /** Empty if the protocol has no limit of its own for requests. Internal. */
+    /**
+     * Empty if the protocol has no limit of its own for requests. Internal.
+     *
+     * @hidden
+     */
     default Optional<CommandNeed> commandNeed(Settings settings) {
         return Optional.empty();
     }

@@ -32,6 +32,8 @@ public interface KvNode {
      * leader merges their writes, and the state does not keep small replies. So in the rare case
      * that neither the leader nor this node has applied a write since its start or its last
      * snapshot from a peer, a retry ends with an unknown outcome. Internal.
+     *
+     * @hidden
      */
     default KvService batchService() {
         return service();
@@ -49,6 +51,8 @@ public interface KvNode {
 
     /**
      * This node's limits of a request to a program. Those of another member may be lower. Internal.
+     *
+     * @hidden
      */
     default CallLimits callLimits() {
         return CallLimits.DEFAULT;
@@ -57,12 +61,18 @@ public interface KvNode {
     /**
      * The version of the call of a program that this node is applying; 0 if there is none.
      * Internal.
+     *
+     * @hidden
      */
     default long runningCall() {
         return 0;
     }
 
-    /** The longest round trip to a voter; 0 if it is unknown. Internal. */
+    /**
+     * The longest round trip to a voter; 0 if it is unknown. Internal.
+     *
+     * @hidden
+     */
     default long roundTripNanos() {
         return 0;
     }
@@ -145,12 +155,18 @@ public interface KvNode {
      * Sends an export of one state, which has every write that was acknowledged before. It counts
      * as one of the node's backups. The caller checks the rights, and writes the audit log.
      * Internal.
+     *
+     * @hidden
      */
     default KvStream export(StateExport export, KvSink<ByteString> sink) {
         throw new UnsupportedOperationException("this node exports no state");
     }
 
-    /** The folder for temporary files, which must be deleted as they are opened. Internal. */
+    /**
+     * The folder for temporary files, which must be deleted as they are opened. Internal.
+     *
+     * @hidden
+     */
     default Path scratchFolder() {
         return Path.of(System.getProperty("java.io.tmpdir"));
     }

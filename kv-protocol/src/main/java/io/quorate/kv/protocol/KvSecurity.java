@@ -17,10 +17,13 @@ import java.util.OptionalInt;
  *     a forwarding node, or follows redirects to the leader
  * @param history if the client is a node, the ID of its history; a node of another one then refuses
  *     the calls
- * @param recipient whom the calls are for, at the admin port of an application
+ * @param recipient whom the calls are for, at the admin port of an application; see {@link
+ *     #inGroup} and {@link #atMember}
  * @param namespace the namespace that the calls are for; empty for that of the credentials or the
  *     port
  */
+// Programs set the recipient through inGroup and atMember.
+@SuppressWarnings("exports")
 public record KvSecurity(
         Optional<KvTls> tls,
         Optional<KvToken> token,

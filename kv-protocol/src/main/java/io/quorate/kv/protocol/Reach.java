@@ -32,6 +32,7 @@ public final class Reach implements AutoCloseable {
      * As {@link #Reach(KvConnection)}, with the caller's timer. Internal.
      *
      * @param later runs a task after the pause between two pings
+     * @hidden
      */
     public Reach(KvConnection connection, Executor later) {
         this.connection = connection;

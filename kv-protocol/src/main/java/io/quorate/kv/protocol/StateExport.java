@@ -4,7 +4,11 @@ import io.quorate.kv.program.PinnedPrograms;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Writes the data of a front end's program as a file of another system. Internal. */
+/**
+ * Writes the data of a front end's program as a file of another system. Internal.
+ *
+ * @hidden
+ */
 @FunctionalInterface
 public interface StateExport {
 

@@ -6,6 +6,8 @@ import java.util.List;
 /**
  * A listener that also receives what its program {@linkplain ProgramContext#attach attaches}.
  * Internal.
+ *
+ * @hidden
  */
 public interface AttachmentListener extends ProgramListener {
 

@@ -12,6 +12,8 @@ import java.util.function.Function;
  * <p>The last argument of a call is a sequence of requests, so a leader can merge calls whose other
  * arguments are equal by concatenating it. The program runs the requests in order, and may stop
  * early. Both methods are part of the program's version, and must be deterministic.
+ *
+ * @hidden
  */
 public interface BatchProgram extends KvProgram {
 

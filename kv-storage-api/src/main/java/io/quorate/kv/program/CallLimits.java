@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     the data that it works on
  * @param stepsMax its {@link Work}
  * @param valueBytesMax the limit that an operator has set on values; {@link #NOT_SET} if none
+ * @hidden
  */
 public record CallLimits(int bytesMax, long stepsMax, int valueBytesMax) {
 

@@ -7,9 +7,16 @@ import io.quorate.kv.KvError;
  * no charge. Only a bug or a broken store can violate one, never a client. Internal.
  *
  * <p>A violation is no refusal of one request: it undoes the whole call, and the node logs it.
+ *
+ * @hidden
  */
 public final class Invariant {
-    /** A failed check. The error of the call has the name of this class. */
+    /**
+     * A failed check. The error of the call has the name of this class. Internal.
+     *
+     * @hidden
+     * @serial exclude
+     */
     public static final class Violation extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 

@@ -6,6 +6,8 @@ import java.util.List;
 /**
  * A listener that also learns which keys of its program's {@link ProgramTable}s are written,
  * deleted or expired. Unlike an event, that costs the program no work. Internal.
+ *
+ * @hidden
  */
 public interface KeyListener extends ProgramListener {
 

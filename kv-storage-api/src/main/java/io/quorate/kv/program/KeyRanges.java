@@ -13,6 +13,7 @@ import java.util.Optional;
  *
  * @param bounds ascending; the first key of a range and the first key after it take turns, and the
  *     last range may have no end
+ * @hidden
  */
 public record KeyRanges(List<Bytes> bounds) {
 

@@ -2,7 +2,11 @@ package io.quorate.kv.program;
 
 import java.util.function.Function;
 
-/** The data of all programs in one state, which later commands do not change. Internal. */
+/**
+ * The data of all programs in one state, which later commands do not change. Internal.
+ *
+ * @hidden
+ */
 public interface PinnedPrograms {
 
     /**

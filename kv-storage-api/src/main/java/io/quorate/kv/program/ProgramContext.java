@@ -105,6 +105,8 @@ public interface ProgramContext {
      * Hands bytes to the {@link AttachmentListener}s of the node that runs this, unless the run
      * fails. So a reply that is too large to be stored or sent reaches its caller from the caller's
      * own replica. The program must bound the size. Internal.
+     *
+     * @hidden
      */
     default void attach(List<Bytes> pieces) {
         throw new UnsupportedOperationException("this context has no attachments");
@@ -113,6 +115,8 @@ public interface ProgramContext {
     /**
      * Replaces the limit on the changes of this run. From now on they count with the heap that they
      * take, and a write beyond the limit throws {@link CallLimits#tooLarge}. Internal.
+     *
+     * @hidden
      */
     default void limitChanges(CallLimits limits) {
         throw new UnsupportedOperationException("this context cannot limit changes");

@@ -9,6 +9,8 @@ import java.util.function.Function;
 /**
  * A listener that also receives the rows that its program puts into one {@link PlainTable}, so that
  * it need not read them back. Unlike an event, that costs the program no work. Internal.
+ *
+ * @hidden
  */
 public interface TableListener extends ProgramListener {
 

@@ -6,6 +6,8 @@ import io.quorate.kv.KvOutcome;
 /**
  * Follows the applying thread of a {@link VersionedStore}, which reads no clock itself. The methods
  * must return quickly, and must not throw. Internal.
+ *
+ * @hidden
  */
 public interface ApplyObserver {
 

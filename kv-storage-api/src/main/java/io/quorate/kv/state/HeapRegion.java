@@ -5,7 +5,11 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** A region in one array. Internal. */
+/**
+ * A region in one array. Internal.
+ *
+ * @hidden
+ */
 public final class HeapRegion implements Region {
     private static final VarHandle INTS =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);

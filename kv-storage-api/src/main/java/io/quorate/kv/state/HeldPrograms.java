@@ -7,7 +7,11 @@ import io.quorate.kv.program.PinnedPrograms;
 import io.quorate.kv.program.ProgramContext;
 import java.util.function.Function;
 
-/** The {@link PinnedPrograms} of a pinned state of the store, which it owns. Internal. */
+/**
+ * The {@link PinnedPrograms} of a pinned state of the store, which it owns. Internal.
+ *
+ * @hidden
+ */
 public final class HeldPrograms implements PinnedPrograms, AutoCloseable {
 
     private final HeldState state;

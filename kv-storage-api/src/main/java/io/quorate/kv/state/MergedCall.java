@@ -22,6 +22,7 @@ import java.util.Optional;
  * last of them has the requests of all parts.
  *
  * @param call the limited call
+ * @hidden
  */
 public record MergedCall(KvCommand.Run call, List<Part> parts) {
     /** All members must support it before such a command is proposed. */
@@ -33,9 +34,10 @@ public record MergedCall(KvCommand.Run call, List<Part> parts) {
     private static final int NOT_RUN = -1;
 
     /**
-     * The call of one session, which acknowledges all earlier calls of that session.
+     * The call of one session, which acknowledges all earlier calls of that session. Internal.
      *
      * @param count the number of its requests; not needed if it is the only part
+     * @hidden
      */
     public record Part(long session, long sequence, int count, Bytes requests) {
         public SessionCall call() {

@@ -80,12 +80,20 @@ public final class ProgramState {
         programQueries.setNextVersions(byName);
     }
 
-    /** Sets the limits of queries. Internal. */
+    /**
+     * Sets the limits of queries. Internal.
+     *
+     * @hidden
+     */
     public void setQueryLimits(CallLimits limits) {
         programQueries.setLimits(limits);
     }
 
-    /** The version of the call of a program that is being applied; 0 if there is none. Internal. */
+    /**
+     * The version of the call of a program that is being applied; 0 if there is none. Internal.
+     *
+     * @hidden
+     */
     public long runningCall() {
         return runner.runningVersion();
     }
@@ -176,6 +184,8 @@ public final class ProgramState {
 
     /**
      * Pins the current state; empty if this kind of store cannot. The caller closes it. Internal.
+     *
+     * @hidden
      */
     public Optional<HeldPrograms> pin(KvLimits limits, long nodeMillis) {
         return queries.pin(programQueries, limits, nodeMillis);

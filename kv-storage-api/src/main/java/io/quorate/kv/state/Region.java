@@ -5,6 +5,8 @@ import io.quorate.api.Bytes;
 /**
  * A fixed number of bytes for the history, at first all zero. One thread writes, and any thread
  * reads what was published to it. Numbers lie at multiples of their size. Internal.
+ *
+ * @hidden
  */
 public interface Region {
 

@@ -52,6 +52,8 @@ public final class RestoredState {
 
     /**
      * Internal: also passes each value, with the name of its column family, through {@code edit}.
+     *
+     * @hidden
      */
     public static void write(
             long position,
@@ -62,7 +64,11 @@ public final class RestoredState {
         KvSnapshotFormat.write(new Contents(position, backup, edit), out);
     }
 
-    /** Internal: the column family of a program's plain table. */
+    /**
+     * Internal: the column family of a program's plain table.
+     *
+     * @hidden
+     */
     public static String plainFamily(String program, String table) {
         return StoredTable.plainFamily(program, table);
     }
@@ -70,6 +76,8 @@ public final class RestoredState {
     /**
      * Writes a suspended state without data, for a group that takes the place of an earlier one.
      * Internal.
+     *
+     * @hidden
      */
     public static void writeEmpty(long position, OutputStream out) throws IOException {
         KvSnapshotFormat.write(new Empty(position), out);

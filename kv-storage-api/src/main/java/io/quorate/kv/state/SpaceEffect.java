@@ -1,6 +1,10 @@
 package io.quorate.kv.state;
 
-/** What a command would do to the space that the state takes. Internal. */
+/**
+ * What a command would do to the space that the state takes. Internal.
+ *
+ * @hidden
+ */
 public enum SpaceEffect {
     ADDS,
 

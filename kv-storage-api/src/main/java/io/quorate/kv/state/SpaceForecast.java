@@ -5,6 +5,7 @@ package io.quorate.kv.state;
  *
  * @param grownBytes what it adds although it is not refused for that, such as the history of a
  *     deletion; negative if it frees space
+ * @hidden
  */
 public record SpaceForecast(SpaceEffect effect, long grownBytes) {
 

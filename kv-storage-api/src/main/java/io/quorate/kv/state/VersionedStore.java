@@ -97,7 +97,11 @@ public final class VersionedStore {
         this(store, window, available, HeapRegion::new);
     }
 
-    /** Keeps the history in regions that {@code memory} creates, given their size. Internal. */
+    /**
+     * Keeps the history in regions that {@code memory} creates, given their size. Internal.
+     *
+     * @hidden
+     */
     public VersionedStore(
             KvStore store, KeptWindow window, Programs available, IntFunction<Region> memory) {
         this.store = store;
@@ -114,6 +118,8 @@ public final class VersionedStore {
     /**
      * The reply to a part of a {@link MergedCall}, if this replica has applied it since its start,
      * and its session has made no later call. Internal.
+     *
+     * @hidden
      */
     public Optional<KvOutcome.Replied> recentReply(SessionCall call) {
         return writer.recentReplies().find(call);
@@ -137,6 +143,8 @@ public final class VersionedStore {
     /**
      * Whether a version was written by a cluster from whose backup this state was restored.
      * Internal.
+     *
+     * @hidden
      */
     public boolean isFromBackup(long version) {
         return isSuspended()
@@ -188,7 +196,11 @@ public final class VersionedStore {
         return writer.outdated();
     }
 
-    /** Tries a command on the current state, without changing anything. Internal. */
+    /**
+     * Tries a command on the current state, without changing anything. Internal.
+     *
+     * @hidden
+     */
     public SpaceForecast tryOut(KvCommand command) {
         return queries.read(
                 state ->
@@ -201,7 +213,11 @@ public final class VersionedStore {
                                                 command.timeMillis())));
     }
 
-    /** The history as of the last {@link #apply}. Internal. */
+    /**
+     * The history as of the last {@link #apply}. Internal.
+     *
+     * @hidden
+     */
     public HistoryExtent historyExtent() {
         return writer.historyExtent();
     }
@@ -234,6 +250,8 @@ public final class VersionedStore {
     /**
      * The size of all current keys and values, those of programs included, as far as {@link
      * #countData} has counted them. Only the newest writes are estimated. Internal.
+     *
+     * @hidden
      */
     public long dataBytes() {
         return Math.max(0, writer.size().bytes() + deferredBytes());
@@ -242,22 +260,36 @@ public final class VersionedStore {
     /**
      * Counts some more of the keys for {@link #dataBytes}, and returns whether all are counted.
      * From the first call on, each write keeps that size current, at the cost of a read. Internal.
+     *
+     * @hidden
      */
     public boolean countData() throws InterruptedException {
         return writer.size().countMore();
     }
 
-    /** The part of {@link #dataBytes} that is exact. Never blocks. Internal. */
+    /**
+     * The part of {@link #dataBytes} that is exact. Never blocks. Internal.
+     *
+     * @hidden
+     */
     public long countedBytes() {
         return writer.size().bytes();
     }
 
-    /** Ends what {@link #countData} has begun. Internal. */
+    /**
+     * Ends what {@link #countData} has begun. Internal.
+     *
+     * @hidden
+     */
     public void stopCountingData() {
         writer.size().forget();
     }
 
-    /** Roughly {@link #dataBytes}, from the store's estimates, which lag deletions. Internal. */
+    /**
+     * Roughly {@link #dataBytes}, from the store's estimates, which lag deletions. Internal.
+     *
+     * @hidden
+     */
     public long estimateDataBytes() {
         long bytes = deferredBytes();
         for (String family : store.columnFamilies()) {
@@ -266,7 +298,11 @@ public final class VersionedStore {
         return Math.max(0, bytes);
     }
 
-    /** The bytes written since the opening. The data has grown by no more. Internal. */
+    /**
+     * The bytes written since the opening. The data has grown by no more. Internal.
+     *
+     * @hidden
+     */
     public long writtenBytes() {
         return writer.writtenBytes();
     }
@@ -367,6 +403,8 @@ public final class VersionedStore {
      * As {@link #changes}, for a watch that keeps up: all changes up to the newest version, from
      * what the applying thread has left in memory. Empty if that takes more than a page, or a read
      * of the store, or if the query fails. Never blocks. Internal.
+     *
+     * @hidden
      */
     public Optional<ChangePage> appliedChanges(ChangeQuery query) {
         return ColumnFamilies.isHidden(query.columnFamily())
@@ -382,7 +420,11 @@ public final class VersionedStore {
         listeners.add(listener);
     }
 
-    /** Replaces the observer of the applying thread. Internal. */
+    /**
+     * Replaces the observer of the applying thread. Internal.
+     *
+     * @hidden
+     */
     public void setObserver(ApplyObserver newObserver) {
         observer = newObserver;
     }

@@ -2,7 +2,11 @@ package io.quorate.bench;
 
 import io.quorate.cli.Subcommand;
 
-/** Adds {@code bench} to the {@code quorate} command. */
+/**
+ * Adds {@code bench} to the {@code quorate} command. Internal.
+ *
+ * @hidden
+ */
 public final class BenchSubcommand implements Subcommand {
 
     @Override

@@ -59,6 +59,7 @@ public final class BatchPacer {
      * @param sender sends the waiting requests, and returns whether there were any. If so, {@link
      *     #onBatchDone} must follow
      * @param mayOverlap whether a batch may be sent at present while others are in flight
+     * @hidden
      */
     public BatchPacer(CallLoop loop, BooleanSupplier sender, BooleanSupplier mayOverlap) {
         this.loop = loop;

@@ -33,7 +33,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProgramCalls {
 
-    /** Internal. How long a call is retried. */
+    /**
+     * Internal. How long a call is retried.
+     *
+     * @hidden
+     */
     public static final Duration TIMEOUT = HedgedCall.TIMEOUT;
 
     private static final Duration SESSION_TIMEOUT = Duration.ofMinutes(10);
@@ -104,17 +108,27 @@ public final class ProgramCalls {
     /**
      * Internal. Whether a call may begin beside those that are open. Not after a failed attempt,
      * since it would only add to the retries.
+     *
+     * @hidden
      */
     public boolean mayOverlap() {
         return !isFailing;
     }
 
-    /** Internal. As {@link #mayOverlap}, for a write, which also needs room on the link. */
+    /**
+     * Internal. As {@link #mayOverlap}, for a write, which also needs room on the link.
+     *
+     * @hidden
+     */
     public boolean mayOverlapWrites() {
         return mayOverlap() && window.hasRoom(WINDOW_BYTES_MIN, loop.nanoTime());
     }
 
-    /** Internal. The size for the next batch of writes, which follows the link up to a limit. */
+    /**
+     * Internal. The size for the next batch of writes, which follows the link up to a limit.
+     *
+     * @hidden
+     */
     public int writeBytesMax(int limit) {
         double windowBytes = Math.max(WINDOW_BYTES_MIN, window.size(loop.nanoTime()));
         return (int) Math.min(limit, windowBytes / BATCHES_PER_WINDOW);

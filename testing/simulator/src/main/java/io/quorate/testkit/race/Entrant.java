@@ -15,6 +15,7 @@ import java.util.function.Function;
  * @param name the engine and its settings, as printed in the results
  * @param spec creates the engine of a node, whose context has the {@code settings}
  * @param reads the mode of its reads
+ * @hidden
  */
 public record Entrant(
         String name,

@@ -81,6 +81,7 @@ public final class Race<M> {
      * Runs a scenario with one seed. Internal.
      *
      * @throws IllegalStateException if node 1 does not come to lead, or a node throws
+     * @hidden
      */
     public static Finish runOnce(Course course, Entrant entrant, long seed) {
         return new Race<>(course, entrant, seed).run();

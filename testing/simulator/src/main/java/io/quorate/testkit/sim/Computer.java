@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A simulated machine, as faults see it: a disk, a clock, and the process that currently runs on
  * it, if any. Internal.
+ *
+ * @hidden
  */
 public abstract class Computer {
 

@@ -17,6 +17,8 @@ import java.util.function.Predicate;
 /**
  * One run of a process on a {@link Computer}, from its boot until it stops or crashes. All its
  * effects on the world pass through {@link #effect}, where it may crash. Internal.
+ *
+ * @hidden
  */
 public abstract class ComputerProcess {
 

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A world of bare {@linkplain Computer machines}: it has time, a network and faults, and leaves it
  * to its user what runs on the machines and what is checked. Internal.
+ *
+ * @hidden
  */
 public final class Fleet {
 
