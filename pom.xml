@@ -867,7 +867,8 @@
       <id>lint</id>
       <properties>
         <lint.strict>-Werror</lint.strict>
-        <errorprone.main>-Xplugin:ErrorProne -XepExcludedPaths:.*/(target/generated-|src/generated/).* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NonApiType:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</errorprone.main>
+        <!-- InvalidBlockTag would refuse the standard tags @hidden and @serial. -->
+        <errorprone.main>-Xplugin:ErrorProne -XepExcludedPaths:.*/(target/generated-|src/generated/).* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:InvalidBlockTag:OFF -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NonApiType:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</errorprone.main>
         <errorprone.test>-Xplugin:ErrorProne -XepExcludedPaths:.*/(target/generated-|src/generated/).* -Xep:NullAway:OFF -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NonApiType:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</errorprone.test>
       </properties>
       <build>

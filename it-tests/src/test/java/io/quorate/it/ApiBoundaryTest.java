@@ -202,9 +202,7 @@ class ApiBoundaryTest {
     }
 
     private static List<String> packagesIn(String text, String listPattern) {
-        return matches(String.join(" ", matches(text, listPattern)), "`([\\w.]+)`").stream()
-                .map(name -> "io.quorate." + name)
-                .toList();
+        return matches(String.join(" ", matches(text, listPattern)), "`([\\w.]+)`");
     }
 
     private static List<String> matches(String text, String pattern) {
