@@ -25,8 +25,8 @@ class RespWorldsTest {
     /** A search ends with the first world that shows what it is for. */
     private static final int SEARCHED_WORLDS = 300;
 
-    /** About one world in a hundred shows that, so the search begins with one that did. */
-    private static final long SEED_OF_A_VOIDED_PARCEL = 103;
+    /** In this world, the leader corrects the time while an entry of a stream is pending. */
+    private static final long SEED_OF_A_CORRECTED_TIME = 99;
 
     private static final List<String> ABOVE_THE_SERVER =
             List.of(
@@ -215,8 +215,7 @@ class RespWorldsTest {
                         "an element that was put back");
         assertSomeWorld(reports, report -> report.levels() >= 3);
         assertSomeWorld(
-                List.of(RespWorlds.run(SEED_OF_A_VOIDED_PARCEL)),
-                report -> report.seen().contains("a parcel that a deletion has voided"));
+                reports, report -> report.seen().contains("a parcel that a deletion has voided"));
         assertSomeWorld(reports, report -> report.seen().contains("a parcel that was taken back"));
         assertSomeWorld(
                 reports, report -> report.seen().contains("a move that stays without its client"));
@@ -235,6 +234,14 @@ class RespWorldsTest {
                         .filter(report -> shows.test(report) || report.failure().isPresent())
                         .findFirst();
         assertThat(first).hasValueSatisfying(report -> assertThat(report.failure()).isEmpty());
+    }
+
+    @Test
+    void idleTimesOfStreamsFollowACorrectionOfTheTime() {
+        RespWorlds.Report report = RespWorlds.run(SEED_OF_A_CORRECTED_TIME);
+
+        assertThat(report.failure()).isEmpty();
+        assertThat(report.seen()).contains("a correction of the time");
     }
 
     @Test

@@ -47,6 +47,7 @@ final class Model {
     private int selected;
     private int resets;
     private long nowMillis;
+    private long offsetMillis;
 
     Model(ToLongFunction<String> subscribers) {
         this.subscribers = subscribers;
@@ -57,6 +58,15 @@ final class Model {
 
     long nowMillis() {
         return nowMillis;
+    }
+
+    /** The cluster's time, which streams use. A correction may set it back. */
+    long unixMillis() {
+        return nowMillis - offsetMillis;
+    }
+
+    void setTimeOffset(long millis) {
+        offsetMillis = millis;
     }
 
     int selected() {

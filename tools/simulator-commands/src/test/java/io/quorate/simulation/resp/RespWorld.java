@@ -21,6 +21,7 @@ import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.data.Event;
 import io.quorate.kv.resp.program.wire.Text;
 import io.quorate.kv.state.LimitedCall;
+import io.quorate.kv.state.VersionedStore;
 import io.quorate.simulation.server.DecidedCall;
 import io.quorate.simulation.server.HostScheduler;
 import io.quorate.testkit.sim.SimHost;
@@ -153,6 +154,7 @@ final class RespWorld implements SimServer {
     private void check(KvCommand command, KvOutcome outcome) {
         model.passTo(command.timeMillis());
         requireAccepted(outcome);
+        followTimeOffset(command.action());
         List<DecidedCall> calls = DecidedCall.in(command, outcome);
         if (calls.size() > 1) {
             note("a merged entry");
@@ -164,6 +166,16 @@ final class RespWorld implements SimServer {
             if (event instanceof Event.Message message) {
                 published.add(List.of(Text.of(message.channel()), Text.of(message.payload())));
             }
+        }
+    }
+
+    /** The wall clocks are right, but a fast monotonic clock drives the group's time ahead. */
+    private void followTimeOffset(KvCommand.Action action) {
+        if (action instanceof KvCommand.Run run
+                && run.program().equals(VersionedStore.UPGRADE)
+                && !run.arguments().isEmpty()) {
+            model.setTimeOffset(run.arguments().get(0).getLong(0));
+            note("a correction of the time");
         }
     }
 

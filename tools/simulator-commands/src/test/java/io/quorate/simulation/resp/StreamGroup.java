@@ -100,7 +100,7 @@ final class StreamGroup {
 
     private Object deliver(Model model, EntryId id, String consumer) {
         long before = pending.containsKey(id) ? pending.get(id).count() : 0;
-        pending.put(id, new Delivery(consumer, model.nowMillis(), before + 1));
+        pending.put(id, new Delivery(consumer, model.unixMillis(), before + 1));
         return List.of(id.toString(), entries.get(id));
     }
 
@@ -166,7 +166,7 @@ final class StreamGroup {
     }
 
     private long idleMillis(Model model, EntryId id) {
-        return model.nowMillis() - pending.get(id).millis();
+        return Math.max(0, model.unixMillis() - pending.get(id).millis());
     }
 
     private List<EntryId> ownedBy(String consumer) {

@@ -120,7 +120,7 @@ final class StreamValue implements Value {
 
     private String add(Model model, Command command) {
         boolean trims = command.at(2).equals("maxlen");
-        long now = model.nowMillis();
+        long now = model.unixMillis();
         lastId =
                 now > lastId.millis()
                         ? new EntryId(now, 0)
