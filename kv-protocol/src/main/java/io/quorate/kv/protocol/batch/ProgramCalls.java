@@ -209,6 +209,9 @@ public final class ProgramCalls {
     /** Completes once the sessions of the writes that were given up have ended. */
     private CompletionStage<Void> fence() {
         CompletionStage<Void> all = CompletableFuture.completedFuture(null);
+        if (unfenced.isEmpty()) {
+            return all;
+        }
         for (Map.Entry<Long, CompletionStage<Void>> end : new TreeMap<>(unfenced).entrySet()) {
             // That call began earlier than this write, and may time out soon.
             CompletionStage<Void> ended =
