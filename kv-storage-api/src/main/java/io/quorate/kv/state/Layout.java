@@ -85,7 +85,7 @@ final class Layout {
     }
 
     static long number(Bytes bytes, int at) {
-        return bytes.asByteBuffer().getLong(at);
+        return bytes.getLong(at);
     }
 
     /**

@@ -37,7 +37,9 @@ public record Entry(Bytes key, Type type, Bytes value, long version, long deadli
 
     public static Bytes storageKey(long hash, Bytes key) {
         byte[] storageKey = new byte[HASH_BYTES + key.size()];
-        ByteBuffer.wrap(storageKey).putShort((short) (hash >>> Integer.SIZE)).putInt((int) hash);
+        for (int i = 0; i < HASH_BYTES; i++) {
+            storageKey[i] = (byte) (hash >>> (Byte.SIZE * (HASH_BYTES - 1 - i)));
+        }
         key.copyTo(storageKey, HASH_BYTES);
         return Bytes.wrap(storageKey);
     }
@@ -60,7 +62,7 @@ public record Entry(Bytes key, Type type, Bytes value, long version, long deadli
                 keyIn(item.key()),
                 Type.ofCode(stored.get(0)),
                 stored.slice(HEADER_BYTES, stored.size()),
-                stored.slice(1, HEADER_BYTES).asByteBuffer().getLong(),
+                stored.getLong(1),
                 item.deadlineMillis());
     }
 

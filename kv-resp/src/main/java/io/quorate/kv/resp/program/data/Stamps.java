@@ -22,7 +22,7 @@ record Stamps(Databases all, int database, long resetVersion) {
                         ? entry.version()
                         : -all.meta()
                                 .get(markerKey(key))
-                                .map(item -> item.value().asByteBuffer().getLong())
+                                .map(item -> item.value().getLong(0))
                                 .orElse(0L);
         return Bytes.wrap(
                 ByteBuffer.allocate(Unit.Watch.STAMP_BYTES)
