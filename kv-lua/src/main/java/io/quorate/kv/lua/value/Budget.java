@@ -100,7 +100,7 @@ public final class Budget {
      * The memory of a string of this length. A huge string costs extra, since the garbage collector
      * gives it whole regions and wastes the rest of the last one.
      */
-    static long stringBytes(long length) {
+    public static long stringBytes(long length) {
         return STRING_BYTES
                 + (length < REGION_BYTES / 2 - 64
                         ? length

@@ -83,8 +83,13 @@ public final class Databases {
 
     /** Runs one command in a database, and returns its reply or its error. */
     public Reply execute(int index, Request request, boolean resp3) {
+        return execute(index, request, new Reply(resp3));
+    }
+
+    /** As the other, and returns the given empty reply, or another of its kind with the error. */
+    public Reply execute(int index, Request request, Reply empty) {
         Database database = get(index);
-        Reply reply = new Reply(resp3);
+        Reply reply = empty;
         try {
             DataCommand command = commands.of(request);
             if (permit != null) {
@@ -93,7 +98,7 @@ public final class Databases {
             touched.beginCommand(command.access());
             command.handler().run(database, request, reply);
         } catch (RespError e) {
-            reply = new Reply(resp3).error(e);
+            reply = empty.another().error(e);
         }
         for (Database each : opened) {
             if (each != null) {

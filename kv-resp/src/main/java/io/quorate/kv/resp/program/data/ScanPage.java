@@ -22,7 +22,7 @@ public final class ScanPage {
 
     private final Budget budget;
     private final long cursor;
-    private final Reply elements = new Reply(false);
+    private final Reply elements;
     private Glob glob;
     private int size;
     private long visitsLeft = COUNT_DEFAULT;
@@ -30,20 +30,21 @@ public final class ScanPage {
     private long nextCursor;
     private @Nullable String type;
 
-    private ScanPage(Budget budget, long cursor, Bytes pattern) {
+    private ScanPage(Budget budget, long cursor, Bytes pattern, Reply target) {
         this.budget = budget;
+        this.elements = target.another();
         this.cursor = cursor;
         this.glob = new Glob(pattern, budget::spend);
     }
 
     /** A page for KEYS, which has no cursor. */
-    public static ScanPage matching(Budget budget, Bytes pattern) {
-        return new ScanPage(budget, 0, pattern);
+    public static ScanPage matching(Budget budget, Bytes pattern, Reply target) {
+        return new ScanPage(budget, 0, pattern, target);
     }
 
     /** Parses the cursor and the options of SCAN. */
-    public static ScanPage ofKeys(Database db, Request request) {
-        ScanPage page = new ScanPage(db.budget(), cursor(db, request.text(1)), ANY);
+    public static ScanPage ofKeys(Database db, Request request, Reply target) {
+        ScanPage page = new ScanPage(db.budget(), cursor(db, request.text(1)), ANY, target);
         page.parseOptions(request, 2, true);
         return page;
     }
@@ -59,7 +60,8 @@ public final class ScanPage {
                 name,
                 -3,
                 (db, request, reply) -> {
-                    ScanPage page = new ScanPage(db.budget(), cursor(db, request.text(2)), ANY);
+                    ScanPage page =
+                            new ScanPage(db.budget(), cursor(db, request.text(2)), ANY, reply);
                     Tree tree = db.tree(request.get(1), type);
                     if (!tree.isEmpty()) {
                         page.parseOptions(request, 3, false);

@@ -4,7 +4,6 @@ import io.quorate.kv.resp.program.wire.Doubles;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
-import io.quorate.kv.resp.program.wire.Text;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
@@ -76,11 +75,7 @@ record Point(double longitude, double latitude) {
                             .setScale(17, RoundingMode.HALF_EVEN)
                             .stripTrailingZeros()
                             .toPlainString();
-            if (reply.isResp3()) {
-                reply.raw(Text.bytes("," + text + "\r\n"));
-            } else {
-                reply.bulk(text);
-            }
+            reply.real(text);
         }
     }
 }

@@ -37,13 +37,13 @@ public final class ScanCommands {
     }
 
     private static void keys(Database db, Request request, Reply reply) {
-        ScanPage page = ScanPage.matching(db.budget(), request.get(1));
+        ScanPage page = ScanPage.matching(db.budget(), request.get(1), reply);
         db.scan(0, entry -> page.add(entry.key(), null));
         page.writeElements(reply);
     }
 
     private static void scan(Database db, Request request, Reply reply) {
-        ScanPage page = ScanPage.ofKeys(db, request);
+        ScanPage page = ScanPage.ofKeys(db, request, reply);
         if (!page.isPastEnd() && (db.all().isTyped() || page.wants(Type.STRING))) {
             long end = endOfPage(db, page.cursor());
             page.endAt(end);

@@ -11,7 +11,7 @@ import io.quorate.kv.resp.program.wire.RespError;
 final class Positions {
 
     private final Budget budget;
-    private final Reply indexes = new Reply(false);
+    private final Reply indexes;
     private long rank = 1;
     private boolean hasCount;
     private long countMax = 1;
@@ -19,8 +19,9 @@ final class Positions {
     private long matches;
     private int count;
 
-    private Positions(Budget budget, Request request) {
+    private Positions(Budget budget, Request request, Reply target) {
         this.budget = budget;
+        this.indexes = target.another();
         for (int i = 3; i < request.size(); i += 2) {
             switch (request.word(i)) {
                 case "rank" -> rank = rank(request, i + 1);
@@ -35,7 +36,7 @@ final class Positions {
     }
 
     static void run(Database db, Request request, Reply reply) {
-        Positions positions = new Positions(db.budget(), request);
+        Positions positions = new Positions(db.budget(), request, reply);
         new ElementList(db.tree(request.get(1), Type.LIST))
                 .search(
                         End.ofSign(positions.rank),

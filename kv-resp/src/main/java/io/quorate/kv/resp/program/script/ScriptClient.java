@@ -1,5 +1,6 @@
 package io.quorate.kv.resp.program.script;
 
+import io.quorate.kv.lua.value.Budget;
 import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.resp.program.data.Access;
 import io.quorate.kv.resp.program.data.DataCommand;
@@ -62,29 +63,38 @@ final class ScriptClient {
         return Math.max(UnitLimits.FIXED.replyBytesMax(), limits == null ? 0 : limits.bytesMax());
     }
 
-    /** Whether a reply counts as the script's memory while it is turned into values. */
-    boolean holdsReplies() {
-        return !databases.has(Fix.CALL_LIMITS);
-    }
-
     void useResp3(boolean uses) {
         isResp3 = uses;
     }
 
+    /** Runs a command, and returns its reply or its error as a Lua value. */
+    Object call(Request request, Budget script) {
+        Reply empty = new Reply(isResp3, new ScriptReply(bytes -> fits(bytes, script)));
+        Reply reply = execute(request, empty, script::requireRoom);
+        if (!databases.has(Fix.CALL_LIMITS)) {
+            script.allocateString(reply.size());
+        }
+        return ((ScriptReply) reply.sink()).read(script);
+    }
+
+    /** Whether a script could hold a reply. May wait for the heap that it takes. */
+    private boolean fits(long replyBytes, Budget script) {
+        databases.budget().awaitHeap(script.usedBytes() + replyBytes);
+        return replyBytes <= databases.budget().limits().scriptBytesMax();
+    }
+
     /**
-     * Runs a command, and returns its reply or its error.
-     *
      * @param requireRoom throws if the script has no memory for this many more bytes
      */
-    Reply execute(Request request, LongConsumer requireRoom) {
+    private Reply execute(Request request, Reply empty, LongConsumer requireRoom) {
         databases.budget().spend((long) COMMAND_STEPS + request.bytes());
         databases.budget().shareMemory(requireRoom);
         try {
-            Reply reply = dispatch(request);
+            Reply reply = dispatch(request, empty);
             databases.trimCaches();
             return reply;
         } catch (RespError e) {
-            return new Reply(isResp3).error(e);
+            return empty.another().error(e);
         } finally {
             databases.budget().shareMemory(null);
         }
@@ -126,14 +136,14 @@ final class ScriptClient {
                 : null;
     }
 
-    private Reply dispatch(Request request) {
+    private Reply dispatch(Request request, Reply empty) {
         String name = request.word(0);
         boolean counts = name.equals("pubsub") && databases.has(Fix.SUBSCRIBER_COUNTS);
         if (FORBIDDEN.contains(name) && !counts) {
             throw new RespError("ERR This Redis command is not allowed from script");
         } else if (isAnsweredHere(name)) {
             databases.refuseIf(denial(name, null, request));
-            return answer(name, request);
+            return answer(name, request, empty);
         }
         DataCommand command = command(name, request);
         Permit permit = databases.permit();
@@ -148,7 +158,7 @@ final class ScriptClient {
                             + request.text(0)
                             + " command is not allowed with BLOCK option from scripts");
         }
-        return databases.execute(database, request, isResp3);
+        return databases.execute(database, request, empty);
     }
 
     private DataCommand command(String name, Request request) {
@@ -201,8 +211,7 @@ final class ScriptClient {
                 || name.equals("time");
     }
 
-    private Reply answer(String name, Request request) {
-        Reply reply = new Reply(isResp3);
+    private Reply answer(String name, Request request, Reply reply) {
         if (name.equals("ping")) {
             if (request.size() > 2) {
                 throw RespError.arity(name);

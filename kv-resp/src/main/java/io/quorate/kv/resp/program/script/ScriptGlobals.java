@@ -13,7 +13,6 @@ import io.quorate.kv.lua.value.Values;
 import io.quorate.kv.lua.vm.Builtin;
 import io.quorate.kv.lua.vm.Call;
 import io.quorate.kv.lua.vm.Outcome;
-import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
@@ -106,7 +105,7 @@ final class ScriptGlobals {
     }
 
     private static LuaTable error(Call call, String message) {
-        return ReplyReader.tagged("err", call.budget().paid(message), call.budget());
+        return ScriptReply.tagged("err", call.budget().paid(message), call.budget());
     }
 
     private static ScriptClient client(Call call) {
@@ -123,9 +122,7 @@ final class ScriptGlobals {
 
     private static Object callOrReturnError(Call call) {
         try {
-            ScriptClient client = client(call);
-            Reply reply = client.execute(request(call), call.budget()::requireRoom);
-            return new ReplyReader(reply, client.holdsReplies(), call.budget()).read();
+            return client(call).call(request(call), call.budget());
         } catch (RespError e) {
             return error(call, String.valueOf(e.getMessage()));
         }
@@ -185,7 +182,7 @@ final class ScriptGlobals {
 
     private static Object statusReply(Call call) {
         return call.count() == 1 && call.get(1) instanceof String text
-                ? ReplyReader.tagged("ok", text, call.budget())
+                ? ScriptReply.tagged("ok", text, call.budget())
                 : error(call, WRONG_ARGUMENTS);
     }
 

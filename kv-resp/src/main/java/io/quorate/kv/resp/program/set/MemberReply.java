@@ -13,12 +13,13 @@ import java.util.TreeMap;
 final class MemberReply {
 
     private final Budget budget;
-    private final Reply members = new Reply(false);
+    private final Reply members;
     private final Map<Long, Bytes> integers = new TreeMap<>();
     private int size;
 
-    MemberReply(Budget budget) {
+    MemberReply(Budget budget, Reply target) {
         this.budget = budget;
+        this.members = target.another();
     }
 
     /** Adds a new member, and returns true, so that a visitor continues. */

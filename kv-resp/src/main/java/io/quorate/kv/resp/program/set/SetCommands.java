@@ -91,7 +91,7 @@ public final class SetCommands {
 
     private static DataCommand.Handler show(Combination combination) {
         return (db, request, reply) -> {
-            MemberReply members = new MemberReply(db.budget());
+            MemberReply members = new MemberReply(db.budget(), reply);
             combination.forEach(db, request.from(1), cell -> members.add(Entry.keyIn(cell)));
             members.write(reply);
         };

@@ -12,7 +12,7 @@ final class Elements {
 
     Elements(Budget budget, Reply target) {
         this.budget = budget;
-        this.written = new Reply(target.isResp3());
+        this.written = target.another();
     }
 
     /** Begins another element. The caller writes the element to the returned reply. */

@@ -38,10 +38,7 @@ public final class Pieces {
         if (number < 0) {
             add('-');
         }
-        int digits = 1;
-        for (long rest = number / 10; rest != 0; rest /= 10) {
-            digits++;
-        }
+        int digits = Text.digits(number);
         reserve(digits);
         long rest = number;
         for (int at = end + digits - 1; at >= end; at--, rest /= 10) {
@@ -84,9 +81,17 @@ public final class Pieces {
         if (pieces.size() == 1) {
             return pieces.get(0);
         }
+        return Bytes.wrap(copy(pieces));
+    }
+
+    byte[] toByteArray() {
+        return copy(toList());
+    }
+
+    private static byte[] copy(List<Bytes> pieces) {
         ByteBuffer out = ByteBuffer.allocate(pieces.stream().mapToInt(Bytes::size).sum());
         pieces.forEach(piece -> piece.copyTo(out));
-        return Bytes.wrap(out.array());
+        return out.array();
     }
 
     private Bytes open() {

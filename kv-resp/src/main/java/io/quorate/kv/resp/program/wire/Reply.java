@@ -12,10 +12,26 @@ public final class Reply {
     public static final Bytes OK = Text.bytes("+OK\r\n");
 
     private final boolean resp3;
-    private final Pieces out = new Pieces();
+    private final ReplySink sink;
 
+    /** Begins a reply that is encoded. */
     public Reply(boolean resp3) {
+        this(resp3, new ReplyEncoder());
+    }
+
+    /** Begins a reply without an encoding: it has no {@link #bytes}, and takes none. */
+    public Reply(boolean resp3, ReplySink sink) {
         this.resp3 = resp3;
+        this.sink = sink;
+    }
+
+    /** An empty reply of the same kind, to {@link #append} to this one or to replace it. */
+    public Reply another() {
+        return new Reply(resp3, sink.another());
+    }
+
+    public ReplySink sink() {
+        return sink;
     }
 
     /** Encodes an error, which is the same in RESP2 and RESP3. */
@@ -31,13 +47,13 @@ public final class Reply {
         return resp3;
     }
 
-    /** The number of bytes written so far. */
+    /** The encoded size of what was written so far. */
     public int size() {
-        return out.size();
+        return sink.size();
     }
 
     public Reply ok() {
-        return raw(OK);
+        return simple("OK");
     }
 
     public Reply simple(String text) {
@@ -60,7 +76,11 @@ public final class Reply {
 
     /** Writes a double, which in RESP2 is a bulk string. */
     public Reply real(double value) {
-        String text = Doubles.format(value);
+        return real(Doubles.format(value));
+    }
+
+    /** Writes a double with these digits. */
+    public Reply real(String text) {
         return resp3 ? line(',', text) : bulk(text);
     }
 
@@ -75,19 +95,26 @@ public final class Reply {
 
     /** Writes a bulk string, or nil for null. */
     public Reply bulk(@Nullable Bytes value) {
-        return value == null ? nil() : header('$', value.size()).raw(value).endLine();
+        if (value == null) {
+            return nil();
+        }
+        sink.bulk(value);
+        return this;
     }
 
     /** Writes a bulk string that is given in pieces. */
     public Reply bulkOf(Pieces value) {
-        header('$', value.size()).out.add(value);
-        return endLine();
+        sink.bulk(value);
+        return this;
     }
 
     /** Writes a verbatim string, which interactive clients show without quotes. */
     public Reply verbatim(String text) {
-        Bytes marked = Text.bytes("txt:" + text);
-        return resp3 ? header('=', marked.size()).raw(marked).endLine() : bulk(text);
+        if (!resp3) {
+            return bulk(text);
+        }
+        encoder().string('=', Text.bytes("txt:" + text));
+        return this;
     }
 
     public Reply nil() {
@@ -145,42 +172,39 @@ public final class Reply {
 
     /** Appends bytes that are already encoded. */
     public Reply raw(Bytes bytes) {
-        out.add(bytes);
+        encoder().out().add(bytes);
         return this;
     }
 
-    /** Appends what another reply has so far. */
+    /** Appends what {@link #another} reply has so far. */
     public Reply append(Reply other) {
-        out.add(other.out);
+        sink.append(other.sink);
         return this;
     }
 
     public Bytes bytes() {
-        return out.join();
+        return encoder().out().join();
     }
 
     /** The same as {@link #bytes}, without copying a large reply. */
     public List<Bytes> pieces() {
-        return out.toList();
+        return encoder().out().toList();
+    }
+
+    private ReplyEncoder encoder() {
+        if (sink instanceof ReplyEncoder encoder) {
+            return encoder;
+        }
+        throw new IllegalStateException("only the reply to a client is encoded");
     }
 
     private Reply header(char type, long number) {
-        out.add(type);
-        out.addDecimal(number);
-        return endLine();
+        sink.number(type, number);
+        return this;
     }
 
     private Reply line(char type, String text) {
-        out.add(type);
-        for (int i = 0; i < text.length(); i++) {
-            out.add(text.charAt(i));
-        }
-        return endLine();
-    }
-
-    private Reply endLine() {
-        out.add('\r');
-        out.add('\n');
+        sink.line(type, text);
         return this;
     }
 }

@@ -17,6 +17,10 @@ public final class Text {
         return new String(bytes.toByteArray(), ISO_8859_1);
     }
 
+    public static String of(Pieces pieces) {
+        return new String(pieces.toByteArray(), ISO_8859_1);
+    }
+
     public static Bytes bytes(String text) {
         return Bytes.wrap(text.getBytes(ISO_8859_1));
     }
@@ -24,6 +28,15 @@ public final class Text {
     /** A number in decimal digits. */
     public static Bytes bytes(long number) {
         return bytes(Long.toString(number));
+    }
+
+    /** The number of decimal digits of a number, without its sign. */
+    public static int digits(long number) {
+        int digits = 1;
+        for (long rest = number / 10; rest != 0; rest /= 10) {
+            digits++;
+        }
+        return digits;
     }
 
     /** Converts to a lower-case string, changing only ASCII letters. */

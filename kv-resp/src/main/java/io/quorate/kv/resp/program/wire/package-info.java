@@ -6,6 +6,7 @@
  *
  * <ul>
  *   <li>Commands: {@link Command}, {@link CommandTable}.
+ *   <li>Where a reply goes: {@link ReplySink}, {@code ReplyEncoder}.
  *   <li>Parsing and formatting: {@link InlineRequest}, {@link Replies}, {@link Doubles}, {@link
  *       Glob}, {@link Text}.
  *   <li>Errors: {@link RespError}, {@link ProtocolException}.

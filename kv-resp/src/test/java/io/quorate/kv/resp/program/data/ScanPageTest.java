@@ -24,7 +24,8 @@ class ScanPageTest {
     void aFullPageEndsOnlyWhereTheHashChanges() {
         CountingBudget budget = new CountingBudget();
         budget.hasRoom = false;
-        ScanPage page = ScanPage.matching(budget, Text.bytes("*"));
+        Reply reply = new Reply(false);
+        ScanPage page = ScanPage.matching(budget, Text.bytes("*"), reply);
         Bytes first = Text.bytes("first");
         Bytes second = Text.bytes("second");
 
@@ -32,7 +33,6 @@ class ScanPageTest {
         assertThat(page.visit(first)).as("a name with the same hash").isTrue();
         assertThat(page.visit(second)).isFalse();
 
-        Reply reply = new Reply(false);
         page.write(reply);
         assertThat(Text.of(reply.bytes())).contains("\n" + Entry.hashOf(second) + "\r");
     }

@@ -54,6 +54,11 @@ class ReplyConversionTest {
                 "xread streams stream 0",
                 "xpending stream g - + 1",
                 "geohash geo place",
+                "lpos list b count 0",
+                "keys li*",
+                "sunion set none",
+                "getrange string 1 -1",
+                "incrby count 0",
                 "hget list f"
             })
     void inBothProtocols(String command) {
