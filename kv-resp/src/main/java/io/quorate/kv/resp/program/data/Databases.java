@@ -83,15 +83,19 @@ public final class Databases {
 
     /** Runs one command in a database, and returns its reply or its error. */
     public Reply execute(int index, Request request, boolean resp3) {
-        return execute(index, request, new Reply(resp3));
+        return execute(index, null, request, new Reply(resp3));
     }
 
-    /** As the other, and returns the given empty reply, or another of its kind with the error. */
-    public Reply execute(int index, Request request, Reply empty) {
+    /**
+     * As the other, and returns the given empty reply, or another of its kind with the error.
+     *
+     * @param name the request's first {@link Request#word}, if the caller has it
+     */
+    public Reply execute(int index, @Nullable String name, Request request, Reply empty) {
         Database database = get(index);
         Reply reply = empty;
         try {
-            DataCommand command = commands.of(request);
+            DataCommand command = name == null ? commands.of(request) : commands.of(name, request);
             if (permit != null) {
                 refuseIf(permit.check(command.name(), command.access(), index, request));
             }

@@ -158,7 +158,7 @@ final class ScriptClient {
                             + request.text(0)
                             + " command is not allowed with BLOCK option from scripts");
         }
-        return databases.execute(database, request, empty);
+        return databases.execute(database, name, request, empty);
     }
 
     private DataCommand command(String name, Request request) {

@@ -40,7 +40,11 @@ public final class CommandTable<C extends Command> {
      * @throws RespError if the command is unknown, or the number of arguments is wrong
      */
     public C of(Request request) {
-        String name = request.word(0);
+        return of(request.word(0), request);
+    }
+
+    /** As the other, for a caller that has the request's first {@link Request#word}. */
+    public C of(String name, Request request) {
         boolean isContainer = containers.contains(name);
         C command =
                 isContainer && request.size() > 1 ? subcommand(name, request) : commands.get(name);
