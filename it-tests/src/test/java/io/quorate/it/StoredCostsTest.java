@@ -29,6 +29,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntConsumer;
@@ -126,9 +127,13 @@ class StoredCostsTest {
         write.accept(1);
         rows = 0;
         bytes = 0;
+        Map<String, Long> before = store.counters();
         for (int done = 0; done < WRITES; done += batch) {
             write.accept(batch);
         }
+        assertThat(store.counters())
+                .containsEntry("rows_stored", before.get("rows_stored") + rows)
+                .containsEntry("row_bytes_stored", before.get("row_bytes_stored") + bytes);
         return new Cost(rows, bytes);
     }
 

@@ -28,6 +28,8 @@ final class Changes {
     private final Map<String, Overlay> families = new HashMap<>();
     private long position;
     private long heldBytes;
+    private long rows;
+    private long rowBytes;
 
     Changes(KvStore store, Families clientFamilies, VersionHistory history) {
         this.store = store;
@@ -161,10 +163,26 @@ final class Changes {
         operations.add(new PositionedOperation(position, operation));
         heldBytes += OVERHEAD_BYTES;
         if (operation instanceof KvOperation.Put put) {
-            heldBytes += (long) put.key().size() + put.value().size();
+            countRow((long) put.key().size() + put.value().size());
         } else if (operation instanceof KvOperation.Delete delete) {
-            heldBytes += delete.key().size();
+            countRow(delete.key().size());
         }
+    }
+
+    private void countRow(long bytes) {
+        heldBytes += bytes;
+        rowBytes += bytes;
+        rows++;
+    }
+
+    /** The number of puts and deletes. */
+    long rows() {
+        return rows;
+    }
+
+    /** The size of their keys and values. */
+    long rowBytes() {
+        return rowBytes;
     }
 
     /**

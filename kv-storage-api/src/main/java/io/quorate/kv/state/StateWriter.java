@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.nio.BufferUnderflowException;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -42,6 +43,8 @@ final class StateWriter {
     private final MergedRunner merged;
     private final Queries queries;
     private final AtomicLong writtenBytes = new AtomicLong();
+    private final AtomicLong storedRows = new AtomicLong();
+    private final AtomicLong storedRowBytes = new AtomicLong();
 
     private volatile KvStatistics statistics;
     private volatile HistoryExtent historyExtent;
@@ -297,6 +300,8 @@ final class StateWriter {
     private void store(Changes changes) {
         List<KvOutcome> outcomes = size.apply(changes.operations());
         writtenBytes.addAndGet(changes.heldBytes());
+        storedRows.addAndGet(changes.rows());
+        storedRowBytes.addAndGet(changes.rowBytes());
         Invariant.check(
                 outcomes.size() == changes.operations().size(),
                 "the store returns %d outcomes for %d operations",
@@ -366,6 +371,10 @@ final class StateWriter {
 
     long writtenBytes() {
         return writtenBytes.get();
+    }
+
+    Map<String, Long> counters() {
+        return Map.of("rows_stored", storedRows.get(), "row_bytes_stored", storedRowBytes.get());
     }
 
     Queries queries() {

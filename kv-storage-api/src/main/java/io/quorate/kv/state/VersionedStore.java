@@ -26,6 +26,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -269,6 +270,14 @@ public final class VersionedStore {
     /** The bytes written since the opening. The data has grown by no more. Internal. */
     public long writtenBytes() {
         return writer.writtenBytes();
+    }
+
+    /**
+     * The puts and deletes that commands have handed to the store since the opening, and the size
+     * of their keys and values, by the names of a node's counters. Internal.
+     */
+    public Map<String, Long> counters() {
+        return writer.counters();
     }
 
     private long deferredBytes() {

@@ -18,14 +18,22 @@ import java.util.function.ToLongFunction;
  *
  * @param leading whether the node believes that it is the leader
  * @param decided the highest position that the node knows to be decided
- * @param work what its engine and its transport have counted
+ * @param work what its engine, its transport and its store have counted
  * @param explanation the status in words
  */
 public record NodeStatus(
         boolean leading, long epoch, long decided, long applied, Work work, String explanation) {
 
-    private static final Map<String, Cost> ENGINE_COUNTERS =
-            Map.of("log_syncs", Cost.SYNCS, "record_bytes_appended", Cost.LOGGED_BYTES);
+    private static final Map<String, Cost> COUNTERS =
+            Map.of(
+                    "log_syncs",
+                    Cost.SYNCS,
+                    "record_bytes_appended",
+                    Cost.LOGGED_BYTES,
+                    "rows_stored",
+                    Cost.STORED_ROWS,
+                    "row_bytes_stored",
+                    Cost.STORED_BYTES);
 
     public static NodeStatus of(Replica replica) {
         ConsensusEngine engine = replica.engine();
@@ -36,7 +44,7 @@ public record NodeStatus(
                 status.epoch(),
                 status.decided(),
                 status.applied(),
-                ofEngine(engine.counters())
+                ofCounters(engine.counters())
                         .and(ofLinks(Cost.MESSAGES, links, PeerLink::sent))
                         .and(ofLinks(Cost.SENT_BYTES, links, PeerLink::wireBytes)),
                 engine.explain());
@@ -49,15 +57,15 @@ public record NodeStatus(
                 reply.getEpoch(),
                 reply.getDecided(),
                 reply.getApplied(),
-                ofEngine(reply.getCountersMap())
+                ofCounters(reply.getCountersMap())
                         .and(ofLinks(Cost.MESSAGES, links, LinkStatus::getSent))
                         .and(ofLinks(Cost.SENT_BYTES, links, LinkStatus::getWireBytes)),
                 "node " + reply.getNode() + " " + reply.getExplanation());
     }
 
-    private static Work ofEngine(Map<String, Long> counters) {
+    private static Work ofCounters(Map<String, Long> counters) {
         Map<Cost, Long> counts = new EnumMap<>(Cost.class);
-        ENGINE_COUNTERS.forEach(
+        COUNTERS.forEach(
                 (name, cost) -> {
                     Long count = counters.get(name);
                     if (count != null) {

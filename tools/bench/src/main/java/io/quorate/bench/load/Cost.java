@@ -26,7 +26,13 @@ public enum Cost {
     ALLOCATED_BYTES("allocatedBytes", "B allocated"),
 
     /** The records that the engines have appended to their logs. */
-    LOGGED_BYTES("loggedBytes", "B logged");
+    LOGGED_BYTES("loggedBytes", "B logged"),
+
+    /** The puts and deletes that the servers have handed to their stores. */
+    STORED_ROWS("storedRows", "rows stored"),
+
+    /** The size of their keys and values. */
+    STORED_BYTES("storedBytes", "B stored");
 
     private final String field;
     private final String heading;

@@ -53,10 +53,10 @@ function showCosts(result) {
   // A log in memory reports records as durable without any sync. For servers, "storage" names the store.
   const hasSyncs = ({ storage }) => storage !== "memory" || "keys" in result.options;
   section("What one operation costs all nodes together (– is unknown)", table(
-    ["combination", "workload", "messages", "B sent", "syncs", "hand-overs", "B allocated", "B logged"],
+    ["combination", "workload", "messages", "B sent", "syncs", "hand-overs", "B allocated", "B logged", "rows stored", "B stored"],
     result.summaries.map(({ measured, costsPerOp: costs }) => [nameOf(measured.combination), workloadName(measured.workload),
       costs.messages, whole(costs.sentBytes), hasSyncs(measured.combination) ? costs.syncs : null, costs.handOvers,
-      whole(costs.allocatedBytes), whole(costs.loggedBytes)])));
+      whole(costs.allocatedBytes), whole(costs.loggedBytes), costs.storedRows, whole(costs.storedBytes)])));
 }
 
 // Combinations that differ in at most one part; between others, the cause of a difference is unclear.

@@ -83,7 +83,7 @@ class ServerCommandTest {
                     .containsPattern("Fine for [\\d,]+ transactions of 128 bytes a second")
                     .contains("Plan with half of these figures")
                     .contains("A single write takes ")
-                    .containsPattern("128 B, 1 outstanding +- +- +\\S+ +- +- +\\S+\\R");
+                    .containsPattern("128 B, 1 outstanding +- +- +\\S+ +- +-( +\\S+){3}\\R");
             assertThat(Files.readString(folder.resolve("out.json")))
                     .contains("\"handOvers\": null", "\"allocatedBytes\": null");
             assertThat(families(nodes)).doesNotContain("bench");
