@@ -29,6 +29,8 @@ final class CounterDescriptions {
                     "Messages not sent, because the peer has not yet acknowledged this start of the node.";
             case "introductions" -> "Peers that have acknowledged this start of the node.";
             case "repairs" -> "Repairs of damaged files during and since the node's last start.";
+            case "row_bytes_stored" -> "Bytes of the keys and values handed to the store.";
+            case "rows_stored" -> "Puts and deletes handed to the key-value store.";
             case "scrubbed_bytes" -> "Bytes that the background scrub has checked for damage.";
             default ->
                     counter.startsWith(EVENTS)

@@ -238,6 +238,7 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
         clocks.addTo(status);
         correction.addTo(status);
         missing.addTo(status);
+        status.putAllCounters(store.counters());
     }
 
     @Override

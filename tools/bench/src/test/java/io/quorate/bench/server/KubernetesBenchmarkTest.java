@@ -48,6 +48,8 @@ class KubernetesBenchmarkTest {
         assertThat(first.get("cpuMicrosPerOp").getAsDouble()).isPositive();
         JsonObject costs = first.getAsJsonObject("costsPerOp");
         assertThat(costs.get("loggedBytes").getAsDouble()).isPositive();
+        assertThat(costs.get("storedRows").getAsDouble()).isPositive();
+        assertThat(costs.get("storedBytes").getAsDouble()).isGreaterThan(1024);
         assertThat(costs.get("allocatedBytes").getAsDouble()).isPositive();
     }
 

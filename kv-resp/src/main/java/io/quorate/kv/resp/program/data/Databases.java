@@ -83,17 +83,26 @@ public final class Databases {
 
     /** Runs one command in a database, and returns its reply or its error. */
     public Reply execute(int index, Request request, boolean resp3) {
+        return execute(index, null, request, new Reply(resp3));
+    }
+
+    /**
+     * As the other, and returns the given empty reply, or another of its kind with the error.
+     *
+     * @param name the request's first {@link Request#word}, if the caller has it
+     */
+    public Reply execute(int index, @Nullable String name, Request request, Reply empty) {
         Database database = get(index);
-        Reply reply = new Reply(resp3);
+        Reply reply = empty;
         try {
-            DataCommand command = commands.of(request);
+            DataCommand command = name == null ? commands.of(request) : commands.of(name, request);
             if (permit != null) {
                 refuseIf(permit.check(command.name(), command.access(), index, request));
             }
             touched.beginCommand(command.access());
             command.handler().run(database, request, reply);
         } catch (RespError e) {
-            reply = new Reply(resp3).error(e);
+            reply = empty.another().error(e);
         }
         for (Database each : opened) {
             if (each != null) {
