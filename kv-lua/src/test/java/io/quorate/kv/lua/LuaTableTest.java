@@ -4,7 +4,7 @@ import static io.quorate.kv.lua.value.Nil.NIL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaTable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LuaTableTest {
 
-    private final Budget budget = new Budget(steps -> {}, Long.MAX_VALUE);
+    private final ScriptBudget budget = new ScriptBudget(steps -> {}, Long.MAX_VALUE);
 
     @Test
     void behavesLikeAMap() {

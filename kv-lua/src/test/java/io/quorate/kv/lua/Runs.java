@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.lua.compiler.Prototype;
 import io.quorate.kv.lua.library.StandardLibraries;
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.Values;
@@ -59,7 +59,7 @@ final class Runs {
     /** The first result as a text, or {@code error:} and the message. */
     String run(String text, String... arguments) {
         steps = 0;
-        Budget budget = new Budget(this::charge, bytesMax);
+        ScriptBudget budget = new ScriptBudget(this::charge, bytesMax);
         Machine machine = StandardLibraries.start(GLOBALS, budget, () -> 1, fixes);
         LuaTable argv = new LuaTable(budget);
         for (int i = 0; i < arguments.length; i++) {

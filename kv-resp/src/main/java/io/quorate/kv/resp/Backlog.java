@@ -2,7 +2,7 @@ package io.quorate.kv.resp;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.api.Bytes;
-import io.quorate.kv.resp.subscriber.Frame;
+import io.quorate.kv.resp.subscriber.SharedBytes;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,7 +16,7 @@ final class Backlog {
 
     private static final int REFERENCE_BYTES = 8;
 
-    private final Deque<Frame> frames = new ArrayDeque<>(1);
+    private final Deque<SharedBytes> frames = new ArrayDeque<>(1);
 
     /** The number of bytes left to send. Only the event loop writes it; any thread may read it. */
     private final AtomicLong bytes = new AtomicLong();
@@ -25,7 +25,7 @@ final class Backlog {
      * The frames that belong to large replies, the oldest first, and their size. Any thread may
      * read that.
      */
-    private final Deque<Frame> ofLargeReplies = new ArrayDeque<>(0);
+    private final Deque<SharedBytes> ofLargeReplies = new ArrayDeque<>(0);
 
     private final AtomicLong largeReplyBytes = new AtomicLong();
 
@@ -46,13 +46,13 @@ final class Backlog {
         return (long) REFERENCE_BYTES * frames.size();
     }
 
-    void add(Frame frame) {
+    void add(SharedBytes frame) {
         frame.retain();
         frames.add(frame);
         bytes.lazySet(bytes.get() + frame.bytes().size());
     }
 
-    void addOfLargeReply(Frame frame) {
+    void addOfLargeReply(SharedBytes frame) {
         largeReplyBytes.addAndGet(frame.bytes().size());
         ofLargeReplies.add(frame);
         add(frame);
@@ -84,7 +84,7 @@ final class Backlog {
     }
 
     void clear() {
-        frames.forEach(Frame::release);
+        frames.forEach(SharedBytes::release);
         frames.clear();
         offset = 0;
         bytes.set(0);

@@ -18,7 +18,7 @@ import io.quorate.kv.resp.command.UnreadInput;
 import io.quorate.kv.resp.program.data.Event;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.RespError;
-import io.quorate.kv.resp.subscriber.Frame;
+import io.quorate.kv.resp.subscriber.SharedBytes;
 import io.quorate.kv.resp.subscriber.Subscriber;
 import java.util.List;
 import java.util.function.Consumer;
@@ -219,12 +219,12 @@ final class Connection extends ClientHandler implements Client.Link {
         if (pieces != null) {
             Stream.concat(pieces.stream(), Stream.of(reply))
                     .filter(piece -> !piece.isEmpty())
-                    .forEach(piece -> backlog.addOfLargeReply(new Frame(piece, largeReplies)));
+                    .forEach(piece -> backlog.addOfLargeReply(new SharedBytes(piece, largeReplies)));
             return true;
         }
         if (!backlog.isEmpty()) {
             if (reply.size() > 0) {
-                backlog.add(new Frame(Bytes.wrap(reply.toByteArray()), memory));
+                backlog.add(new SharedBytes(Bytes.wrap(reply.toByteArray()), memory));
             }
             return true;
         }
@@ -253,7 +253,7 @@ final class Connection extends ClientHandler implements Client.Link {
     }
 
     @Override
-    public void push(Frame message) {
+    public void push(SharedBytes message) {
         if (!ended) {
             backlog.add(message);
         }

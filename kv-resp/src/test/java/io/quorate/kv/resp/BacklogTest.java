@@ -6,7 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.resp.program.wire.Text;
-import io.quorate.kv.resp.subscriber.Frame;
+import io.quorate.kv.resp.subscriber.SharedBytes;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class BacklogTest {
         List<StringBuilder> received = List.of(new StringBuilder(), new StringBuilder());
         StringBuilder sent = new StringBuilder();
         for (int step = 0; step < 200; step++) {
-            Frame frame = frame(1 + random.nextInt(random.nextBoolean() ? 4 : 5_000));
+            SharedBytes frame = frame(1 + random.nextInt(random.nextBoolean() ? 4 : 5_000));
             sent.append(Text.of(frame.bytes()));
             for (int i = 0; i < 2; i++) {
                 Backlog backlog = backlogs.get(i);
@@ -58,10 +58,10 @@ class BacklogTest {
                 .containsOnly(0L);
     }
 
-    private Frame frame(int size) {
+    private SharedBytes frame(int size) {
         byte[] bytes = new byte[size];
         random.nextBytes(bytes);
-        return new Frame(Bytes.wrap(bytes), memory);
+        return new SharedBytes(Bytes.wrap(bytes), memory);
     }
 
     private static String take(Backlog backlog, long count) {

@@ -118,7 +118,7 @@ class RespWorldsTest {
                             .is("")
                             .soakOnly(),
                     in(
-                                    RESP + "program/Interpreter",
+                                    RESP + "program/UnitRunner",
                                     "a transaction runs although its key has changed")
                             .was("if (!holds(watch)) {")
                             .is("if (false) {"),

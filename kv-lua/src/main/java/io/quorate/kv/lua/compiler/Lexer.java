@@ -2,7 +2,7 @@ package io.quorate.kv.lua.compiler;
 
 import static io.quorate.kv.lua.value.Nil.NIL;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Census;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.NumberParser;
@@ -18,7 +18,7 @@ final class Lexer {
 
     private final String text;
     private final Source source;
-    private final Budget budget;
+    private final ScriptBudget budget;
     private final Map<String, String> strings = new HashMap<>();
     private int at;
     private int line = 1;
@@ -27,7 +27,7 @@ final class Lexer {
     private Token token = Token.UNKNOWN;
     private Object value = NIL;
 
-    Lexer(String text, Source source, Budget budget) {
+    Lexer(String text, Source source, ScriptBudget budget) {
         this.text = text;
         this.source = source;
         this.budget = budget;

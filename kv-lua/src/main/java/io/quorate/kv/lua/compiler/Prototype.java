@@ -1,6 +1,6 @@
 package io.quorate.kv.lua.compiler;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import java.util.List;
 
 /** A compiled function. It is immutable, so runs on several threads may share it. */
@@ -53,7 +53,7 @@ public final class Prototype {
      *     a name, or else the source text itself
      * @throws io.quorate.kv.lua.value.LuaError if the text has a syntax error
      */
-    public static Prototype compile(String text, String name, Budget budget) {
+    public static Prototype compile(String text, String name, ScriptBudget budget) {
         return new StatementParser(new Lexer(text, new Source(name), budget), null).chunk();
     }
 

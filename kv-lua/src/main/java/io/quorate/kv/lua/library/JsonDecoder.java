@@ -3,7 +3,7 @@ package io.quorate.kv.lua.library;
 import static io.quorate.kv.lua.value.Nil.NIL;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Buffer;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
@@ -57,7 +57,7 @@ final class JsonDecoder {
 
     private final JsonSettings settings;
     private final String text;
-    private final Budget budget;
+    private final ScriptBudget budget;
     private int at;
     private int tokenStart;
     private Token token = Token.T_END;
@@ -65,7 +65,7 @@ final class JsonDecoder {
     /** The value of the current token, or the error message if the token is invalid. */
     private Object value = NIL;
 
-    JsonDecoder(JsonSettings settings, String text, Budget budget) {
+    JsonDecoder(JsonSettings settings, String text, ScriptBudget budget) {
         this.settings = settings;
         this.text = text;
         this.budget = budget;

@@ -2,7 +2,7 @@ package io.quorate.kv.lua.library;
 
 import static io.quorate.kv.lua.value.Nil.NIL;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Buffer;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
@@ -38,7 +38,7 @@ final class JsonEncoder {
     private final Deque<OpenTable> open = new ArrayDeque<>();
 
     private final JsonSettings settings;
-    private final Budget budget;
+    private final ScriptBudget budget;
     private final Buffer out;
 
     /** A table with a larger key is an object. */

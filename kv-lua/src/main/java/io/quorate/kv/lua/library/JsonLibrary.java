@@ -1,6 +1,6 @@
 package io.quorate.kv.lua.library;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.vm.Builtin;
 import io.quorate.kv.lua.vm.Call;
@@ -42,7 +42,7 @@ final class JsonLibrary {
                 .build();
     }
 
-    private static LuaTable withOwnSettings(Budget budget) {
+    private static LuaTable withOwnSettings(ScriptBudget budget) {
         JsonSettings settings = new JsonSettings();
         LuaTable table = new LuaTable(budget);
         for (Entry entry : FUNCTIONS) {

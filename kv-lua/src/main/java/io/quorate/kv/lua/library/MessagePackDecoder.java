@@ -2,7 +2,7 @@ package io.quorate.kv.lua.library;
 
 import static io.quorate.kv.lua.value.Nil.NIL;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
 
@@ -12,10 +12,10 @@ final class MessagePackDecoder {
     private static final int VALUE_STEPS = 8;
 
     private final String data;
-    private final Budget budget;
+    private final ScriptBudget budget;
     private int at;
 
-    MessagePackDecoder(String data, int offset, Budget budget) {
+    MessagePackDecoder(String data, int offset, ScriptBudget budget) {
         this.data = data;
         this.at = offset;
         this.budget = budget;

@@ -2,7 +2,7 @@ package io.quorate.kv.lua.library;
 
 import static io.quorate.kv.lua.value.Nil.NIL;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Buffer;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.Values;
@@ -18,10 +18,10 @@ final class MessagePackEncoder {
 
     private static final int VALUE_STEPS = 8;
 
-    private final Budget budget;
+    private final ScriptBudget budget;
     private final Buffer out;
 
-    MessagePackEncoder(Budget budget) {
+    MessagePackEncoder(ScriptBudget budget) {
         this.budget = budget;
         this.out = new Buffer(budget);
     }

@@ -2,7 +2,7 @@ package io.quorate.kv.lua.library;
 
 import static io.quorate.kv.lua.value.Nil.NIL;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Buffer;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
@@ -54,7 +54,7 @@ final class PatternFunctions {
         return (int) Math.min(text.length(), Math.max(0, position - 1));
     }
 
-    private static boolean isPlain(String pattern, Budget budget) {
+    private static boolean isPlain(String pattern, ScriptBudget budget) {
         for (int i = 0; i < pattern.length() && pattern.charAt(i) != 0; i++) {
             budget.step(2);
             if (SPECIAL.indexOf(pattern.charAt(i)) >= 0) {
@@ -68,7 +68,7 @@ final class PatternFunctions {
      * Finds {@code part} in {@code text} as {@link String#indexOf} does, but charges {@code budget}
      * for the character comparisons that it makes.
      */
-    private static int indexOf(String text, String part, int from, Budget budget) {
+    private static int indexOf(String text, String part, int from, ScriptBudget budget) {
         for (int at = from; at <= text.length() - part.length(); at++) {
             int equal = 0;
             while (equal < part.length() && text.charAt(at + equal) == part.charAt(equal)) {
@@ -131,7 +131,7 @@ final class PatternFunctions {
     }
 
     private static void expand(
-            String template, PatternMatcher matcher, Buffer result, Budget budget) {
+            String template, PatternMatcher matcher, Buffer result, ScriptBudget budget) {
         for (int i = 0; i < template.length(); i++) {
             char c = template.charAt(i);
             if (c == '%') {
@@ -153,7 +153,7 @@ final class PatternFunctions {
 
     /** The replacement that a table or a function gives for a match. */
     private static String lookUp(Call call, PatternMatcher matcher) {
-        Budget budget = call.budget();
+        ScriptBudget budget = call.budget();
         long held = budget.held();
         Object value =
                 call.get(3) instanceof LuaTable table

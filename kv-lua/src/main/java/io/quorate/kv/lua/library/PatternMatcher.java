@@ -1,6 +1,6 @@
 package io.quorate.kv.lua.library;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaError;
 import java.util.Arrays;
 
@@ -24,7 +24,7 @@ final class PatternMatcher {
 
     private final String text;
     private final String pattern;
-    private final Budget budget;
+    private final ScriptBudget budget;
     private final int[] captureStarts = new int[CAPTURES_MAX];
     private final int[] captureEnds = new int[CAPTURES_MAX];
 
@@ -35,7 +35,7 @@ final class PatternMatcher {
     private int matchStart;
     private int matchEnd;
 
-    PatternMatcher(String text, String pattern, Budget budget) {
+    PatternMatcher(String text, String pattern, ScriptBudget budget) {
         budget.step(CAPTURES_MAX);
         budget.stepOver(pattern.length());
         this.text = text;

@@ -1,6 +1,6 @@
 package io.quorate.kv.lua.library;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.vm.LuaFix;
 import io.quorate.kv.lua.vm.Machine;
@@ -36,7 +36,7 @@ public final class StandardLibraries {
      * @param seed supplies the seed if the script calls {@code math.random} without having set one
      */
     public static Machine start(
-            LuaTable globals, Budget budget, LongSupplier seed, Set<LuaFix> fixes) {
+            LuaTable globals, ScriptBudget budget, LongSupplier seed, Set<LuaFix> fixes) {
         Machine machine = new Machine(globals, STRING_METATABLE, budget, fixes);
         machine.attach(RandomNumbers.class, new RandomNumbers(seed));
         machine.attach(JsonSettings.class, new JsonSettings());

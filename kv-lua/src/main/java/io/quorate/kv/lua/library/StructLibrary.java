@@ -1,6 +1,6 @@
 package io.quorate.kv.lua.library;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Buffer;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
@@ -112,7 +112,7 @@ final class StructLibrary {
             int at,
             int size,
             List<Object> values,
-            Budget budget) {
+            ScriptBudget budget) {
         switch (format.letter()) {
             case 'x' -> {}
             case 'c' -> values.add(budget.substring(data, at, at + size));

@@ -2,7 +2,7 @@ package io.quorate.kv.lua.library;
 
 import static io.quorate.kv.lua.value.Nil.NIL;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Buffer;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
@@ -33,7 +33,7 @@ final class TableLibrary {
     private static Object concatenate(Call call) {
         String separator = call.string(2, "");
         LuaTable table = call.table(1);
-        Budget budget = call.budget();
+        ScriptBudget budget = call.budget();
         int first = call.integer(3, 1);
         int last = call.integer(4, table.length());
         Buffer result = new Buffer(budget);
@@ -58,7 +58,7 @@ final class TableLibrary {
     private static Object forEach(Call call) {
         LuaTable table = call.table(1);
         Object function = call.function(2);
-        Budget budget = call.budget();
+        ScriptBudget budget = call.budget();
         int position = table.nextPosition(0, budget);
         while (position >= 0) {
             Object key = table.keyAt(position);
@@ -116,7 +116,7 @@ final class TableLibrary {
         return removed;
     }
 
-    private static void move(LuaTable table, int from, int to, Budget budget) {
+    private static void move(LuaTable table, int from, int to, ScriptBudget budget) {
         budget.step(MOVE_STEPS);
         table.put(to, table.get(from, budget), budget);
     }

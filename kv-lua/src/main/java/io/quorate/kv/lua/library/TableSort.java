@@ -2,7 +2,7 @@ package io.quorate.kv.lua.library;
 
 import static io.quorate.kv.lua.value.Nil.NIL;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.Values;
@@ -18,7 +18,7 @@ final class TableSort {
     private static final int COMPARISON_STEPS = 8;
 
     private final Machine machine;
-    private final Budget budget;
+    private final ScriptBudget budget;
     private final LuaTable table;
     private final Object order;
 

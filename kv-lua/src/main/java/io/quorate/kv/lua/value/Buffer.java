@@ -7,11 +7,11 @@ import java.util.Arrays;
 /** Builds a string, and charges the budget as the string grows. */
 public final class Buffer {
 
-    private final Budget budget;
+    private final ScriptBudget budget;
     private byte[] bytes = new byte[0];
     private int length;
 
-    public Buffer(Budget budget) {
+    public Buffer(ScriptBudget budget) {
         this.budget = budget;
     }
 

@@ -50,9 +50,9 @@ public final class Census {
         steps += VALUE_STEPS;
         if (value instanceof String text) {
             if (text.length() < REMEMBERED_LENGTH_MIN) {
-                bytes += Budget.stringBytes(text.length());
+                bytes += ScriptBudget.stringBytes(text.length());
             } else {
-                addOnce(text, Budget.stringBytes(text.length()));
+                addOnce(text, ScriptBudget.stringBytes(text.length()));
             }
         } else if (value instanceof LuaObject object
                 && !object.isShared()

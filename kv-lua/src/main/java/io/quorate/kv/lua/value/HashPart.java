@@ -75,7 +75,7 @@ final class HashPart {
         return -1;
     }
 
-    int find(Object key, Budget budget) {
+    int find(Object key, ScriptBudget budget) {
         budget.step(index == null ? 1 : INDEX_STEPS);
         if (key instanceof String text) {
             budget.stepOver(text.length());
@@ -97,7 +97,7 @@ final class HashPart {
         firstLive = Math.min(firstLive, place);
     }
 
-    void add(Object key, Object value, Budget budget) {
+    void add(Object key, Object value, ScriptBudget budget) {
         if (used == keys.length) {
             rebuild(budget);
         }
@@ -110,7 +110,7 @@ final class HashPart {
     }
 
     /** The first index at or after {@code from} whose entry has not been removed, or -1. */
-    int nextLive(int from, Budget budget) {
+    int nextLive(int from, ScriptBudget budget) {
         int start = Math.max(from, firstLive);
         int place = start;
         while (place < used && values[place] == NIL) {
@@ -127,7 +127,7 @@ final class HashPart {
      * Drops the removed entries, and sets the capacity to twice the remaining ones, so that
      * rebuilding is rare.
      */
-    private void rebuild(Budget budget) {
+    private void rebuild(ScriptBudget budget) {
         int live = 0;
         for (int place = 0; place < used; place++) {
             live += values[place] == NIL ? 0 : 1;

@@ -21,7 +21,7 @@ public abstract class LuaObject {
     int census;
 
     /** Creates an object that belongs to one run of a script, and charges that run for it. */
-    protected LuaObject(Budget budget, long bytes) {
+    protected LuaObject(ScriptBudget budget, long bytes) {
         budget.allocate(bytes);
         this.id = budget.nextId();
         this.isShared = false;

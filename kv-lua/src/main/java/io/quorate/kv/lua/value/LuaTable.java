@@ -25,7 +25,7 @@ public final class LuaTable extends LuaObject {
     private @Nullable LuaTable metatable;
     private boolean isReadOnly;
 
-    public LuaTable(Budget budget) {
+    public LuaTable(ScriptBudget budget) {
         super(budget, OWN_BYTES);
     }
 
@@ -34,7 +34,7 @@ public final class LuaTable extends LuaObject {
      */
     public LuaTable(String name, Map<String, Object> entries, @Nullable LuaTable metatable) {
         super(name);
-        Budget unlimited = new Budget(steps -> {}, Long.MAX_VALUE);
+        ScriptBudget unlimited = new ScriptBudget(steps -> {}, Long.MAX_VALUE);
         entries.forEach((key, value) -> put(key, value, unlimited));
         this.metatable = metatable;
         this.isReadOnly = true;
@@ -44,7 +44,7 @@ public final class LuaTable extends LuaObject {
      * A read-only copy of a shared table for one run of a script. That run may replace the values
      * of existing keys with {@link #bind}.
      */
-    public LuaTable copyForRun(Budget budget) {
+    public LuaTable copyForRun(ScriptBudget budget) {
         LuaTable copy = new LuaTable(budget);
         copy.hash = hash == null ? null : hash.copyWithSameKeys();
         copy.metatable = metatable;
@@ -77,20 +77,20 @@ public final class LuaTable extends LuaObject {
         return hash == null ? NIL : hash.value(hash.find(name));
     }
 
-    public Object get(int key, Budget budget) {
+    public Object get(int key, ScriptBudget budget) {
         return key >= 1 && key <= size ? array[key - 1] : getHashed((double) key, budget);
     }
 
-    public Object get(Object key, Budget budget) {
+    public Object get(Object key, ScriptBudget budget) {
         int index = arrayKey(key);
         return index >= 1 && index <= size ? array[index - 1] : getHashed(key, budget);
     }
 
-    private Object getHashed(Object key, Budget budget) {
+    private Object getHashed(Object key, ScriptBudget budget) {
         return hash == null ? NIL : hash.value(hash.find(normalized(key), budget));
     }
 
-    public void put(int key, Object value, Budget budget) {
+    public void put(int key, Object value, ScriptBudget budget) {
         if (key >= 1 && key <= size) {
             checkWritable();
             array[key - 1] = value;
@@ -100,7 +100,7 @@ public final class LuaTable extends LuaObject {
         }
     }
 
-    public void put(Object key, Object value, Budget budget) {
+    public void put(Object key, Object value, ScriptBudget budget) {
         checkWritable();
         int index = arrayKey(key);
         if (index >= 1 && index <= size) {
@@ -117,7 +117,7 @@ public final class LuaTable extends LuaObject {
      * Stores a constructor's values under consecutive keys. Unlike {@link #put}, it makes room for
      * nil too, so that the length of {@code {1, nil, 3}} is 3.
      */
-    public void putList(int firstKey, Object[] values, int from, int to, Budget budget) {
+    public void putList(int firstKey, Object[] values, int from, int to, ScriptBudget budget) {
         reserve(firstKey - 1 + to - from, budget);
         for (int i = from; i < to; i++) {
             int key = firstKey + i - from;
@@ -131,7 +131,7 @@ public final class LuaTable extends LuaObject {
         moveFollowingKeys(budget);
     }
 
-    private void putHashed(Object key, Object value, Budget budget) {
+    private void putHashed(Object key, Object value, ScriptBudget budget) {
         if (key == NIL) {
             throw LuaError.inOperator("table index is nil");
         } else if (key instanceof Double number && number.isNaN()) {
@@ -151,12 +151,12 @@ public final class LuaTable extends LuaObject {
         }
     }
 
-    private void append(Object value, Budget budget) {
+    private void append(Object value, ScriptBudget budget) {
         reserve(size + 1, budget);
         array[size++] = value;
     }
 
-    private void reserve(int needed, Budget budget) {
+    private void reserve(int needed, ScriptBudget budget) {
         if (needed > array.length) {
             int capacity = Math.max(needed, Math.max(4, 2 * array.length));
             budget.allocate((long) Census.VALUE_BYTES * (capacity - array.length));
@@ -164,7 +164,7 @@ public final class LuaTable extends LuaObject {
         }
     }
 
-    private void moveFollowingKeys(Budget budget) {
+    private void moveFollowingKeys(ScriptBudget budget) {
         while (hash != null) {
             Object value = removeHashed(size + 1, budget);
             if (value == NIL) {
@@ -174,7 +174,7 @@ public final class LuaTable extends LuaObject {
         }
     }
 
-    private Object removeHashed(int key, Budget budget) {
+    private Object removeHashed(int key, ScriptBudget budget) {
         if (hash == null) {
             return NIL;
         }
@@ -211,7 +211,7 @@ public final class LuaTable extends LuaObject {
      * The first traversal position at or after {@code from} that has an entry, or -1. Positions
      * start at 0.
      */
-    public int nextPosition(int from, Budget budget) {
+    public int nextPosition(int from, ScriptBudget budget) {
         int start = Math.max(from, firstLive);
         int position = start;
         while (position < size && array[position] == NIL) {
@@ -229,7 +229,7 @@ public final class LuaTable extends LuaObject {
     }
 
     /** The position at which a traversal continues after a key; 0 if the key is nil. */
-    public int positionAfter(Object key, Budget budget) {
+    public int positionAfter(Object key, ScriptBudget budget) {
         int index = arrayKey(key);
         if (key == NIL || (index >= 1 && index <= size)) {
             return index;

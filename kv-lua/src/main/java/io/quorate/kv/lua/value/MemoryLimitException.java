@@ -1,6 +1,6 @@
 package io.quorate.kv.lua.value;
 
-/** A run needs more memory than its {@link Budget} allows. No script can catch this. */
+/** A run needs more memory than its {@link ScriptBudget} allows. No script can catch this. */
 public final class MemoryLimitException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

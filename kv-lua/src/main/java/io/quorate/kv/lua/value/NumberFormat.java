@@ -18,7 +18,7 @@ public final class NumberFormat {
     private NumberFormat() {}
 
     /** Formats as {@code %.<digits>g}. */
-    public static String general(double number, int digits, Budget budget) {
+    public static String general(double number, int digits, ScriptBudget budget) {
         long whole = (long) number;
         if ((double) whole == number && whole != 0 && Math.abs(number) < 0x1p62) {
             String text = Long.toString(whole);
@@ -39,7 +39,7 @@ public final class NumberFormat {
      * @param isAlternate whether the flag {@code #} is set
      */
     public static String format(
-            double number, char conversion, int precision, boolean isAlternate, Budget budget) {
+            double number, char conversion, int precision, boolean isAlternate, ScriptBudget budget) {
         if (Double.isNaN(number)) {
             return "-nan";
         }

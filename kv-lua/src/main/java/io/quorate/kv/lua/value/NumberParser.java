@@ -18,10 +18,10 @@ public final class NumberParser {
     private static final int ROUNDING_STEPS = 128;
 
     private final String text;
-    private final Budget budget;
+    private final ScriptBudget budget;
     private int at;
 
-    public NumberParser(String text, int from, Budget budget) {
+    public NumberParser(String text, int from, ScriptBudget budget) {
         this.text = text;
         this.at = from;
         this.budget = budget;
@@ -31,7 +31,7 @@ public final class NumberParser {
      * Parses a text that is a number with optional white space around it. Returns null for any
      * other text.
      */
-    public static @Nullable Double parse(String text, Budget budget) {
+    public static @Nullable Double parse(String text, ScriptBudget budget) {
         NumberParser parser = new NumberParser(text, 0, budget);
         parser.skipSpace();
         Double number = parser.read();

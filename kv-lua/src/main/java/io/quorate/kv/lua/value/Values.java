@@ -39,7 +39,7 @@ public final class Values {
     }
 
     /** Equality without metamethods. */
-    public static boolean areEqual(Object left, Object right, Budget budget) {
+    public static boolean areEqual(Object left, Object right, ScriptBudget budget) {
         if (left instanceof Double a) {
             return right instanceof Double b && a.doubleValue() == b.doubleValue();
         } else if (left instanceof String text) {
@@ -49,7 +49,7 @@ public final class Values {
     }
 
     /** Converts a number or a numeric string to a number. Returns null for any other value. */
-    public static @Nullable Double asNumber(Object value, Budget budget) {
+    public static @Nullable Double asNumber(Object value, ScriptBudget budget) {
         if (value instanceof Double number) {
             return number;
         }
@@ -57,7 +57,7 @@ public final class Values {
     }
 
     /** Converts a string or a number to a string. Returns null for any other value. */
-    public static @Nullable String asString(Object value, Budget budget) {
+    public static @Nullable String asString(Object value, ScriptBudget budget) {
         if (value instanceof String text) {
             return text;
         }
@@ -67,7 +67,7 @@ public final class Values {
     }
 
     /** What {@code tostring} returns for a value without a metamethod. */
-    public static String describe(Object value, Budget budget) {
+    public static String describe(Object value, ScriptBudget budget) {
         String text = asString(value, budget);
         return text != null ? text : budget.paid(value == NIL ? "nil" : value.toString());
     }

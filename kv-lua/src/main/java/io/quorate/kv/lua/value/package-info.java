@@ -10,7 +10,7 @@
  * <ul>
  *   <li>Tables, strings and numbers: {@link LuaTable}, {@code HashPart}, {@link Buffer}, {@link
  *       NumberParser}, {@link NumberFormat}.
- *   <li>Limits: {@link Budget} bounds steps, memory and depth, and {@link Census} adds up the
+ *   <li>Limits: {@link ScriptBudget} bounds steps, memory and depth, and {@link Census} adds up the
  *       reachable memory.
  *   <li>Errors: {@link LuaError}, {@link MemoryLimitException}.
  * </ul>

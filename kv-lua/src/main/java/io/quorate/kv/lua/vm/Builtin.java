@@ -1,6 +1,6 @@
 package io.quorate.kv.lua.vm;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Census;
 import io.quorate.kv.lua.value.LuaObject;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class Builtin extends LuaObject {
      *
      * @param retained the Lua values that the body refers to, so that their memory is counted
      */
-    public Builtin(Budget budget, List<Object> retained, Body body) {
+    public Builtin(ScriptBudget budget, List<Object> retained, Body body) {
         super(budget, OWN_BYTES);
         this.body = body;
         this.retained = retained;

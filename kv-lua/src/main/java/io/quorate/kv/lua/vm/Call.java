@@ -3,7 +3,7 @@ package io.quorate.kv.lua.vm;
 import static io.quorate.kv.lua.value.Nil.NIL;
 
 import io.quorate.kv.lua.compiler.Variable;
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.Values;
@@ -17,7 +17,7 @@ public final class Call {
 
     private final Machine machine;
     private final Coroutine thread;
-    private final Frame frame;
+    private final LuaFrame frame;
     private final int count;
 
     Call(Machine machine, Coroutine thread) {
@@ -31,7 +31,7 @@ public final class Call {
         return machine;
     }
 
-    public Budget budget() {
+    public ScriptBudget budget() {
         return machine.budget();
     }
 
@@ -122,7 +122,7 @@ public final class Call {
     }
 
     public LuaError badArgument(int number, String why) {
-        Frame caller = frame.caller;
+        LuaFrame caller = frame.caller;
         Variable callee = caller == null ? Variable.NONE : caller.callee();
         int written = callee.isMethod() ? number - 1 : number;
         return LuaError.inLibrary(

@@ -1,6 +1,6 @@
 package io.quorate.kv.lua.vm;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Census;
 import io.quorate.kv.lua.value.LuaObject;
 
@@ -14,7 +14,7 @@ final class Cell extends LuaObject {
 
     Object value;
 
-    Cell(Object value, Budget budget) {
+    Cell(Object value, ScriptBudget budget) {
         super(budget, BYTES);
         this.value = value;
     }

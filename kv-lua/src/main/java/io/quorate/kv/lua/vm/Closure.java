@@ -1,7 +1,7 @@
 package io.quorate.kv.lua.vm;
 
 import io.quorate.kv.lua.compiler.Prototype;
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Census;
 import io.quorate.kv.lua.value.LuaObject;
 
@@ -13,7 +13,7 @@ final class Closure extends LuaObject {
     final Prototype prototype;
     final Cell[] upvalues;
 
-    Closure(Prototype prototype, Cell[] upvalues, Budget budget) {
+    Closure(Prototype prototype, Cell[] upvalues, ScriptBudget budget) {
         super(budget, OWN_BYTES + (long) Long.BYTES * upvalues.length);
         this.prototype = prototype;
         this.upvalues = upvalues;

@@ -3,7 +3,7 @@ package io.quorate.kv.lua.vm;
 import static io.quorate.kv.lua.value.Nil.NIL;
 
 import io.quorate.kv.lua.compiler.Instruction;
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Census;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaObject;
@@ -27,9 +27,9 @@ public final class Coroutine extends LuaObject {
     private static final int CALLS_MAX = 20_000;
     private static final int VALUES_MAX = 1 << 19;
 
-    private final Budget budget;
-    final Frame root = new Frame(null, null, -1, 0);
-    Frame frame = root;
+    private final ScriptBudget budget;
+    final LuaFrame root = new LuaFrame(null, null, -1, 0);
+    LuaFrame frame = root;
     Object[] values = Values.NONE;
     int top;
     Status status = Status.SUSPENDED;
@@ -41,7 +41,7 @@ public final class Coroutine extends LuaObject {
 
     private int paidFrames;
 
-    Coroutine(Budget budget) {
+    Coroutine(ScriptBudget budget) {
         super(budget, OWN_BYTES);
         this.budget = budget;
     }
@@ -91,15 +91,15 @@ public final class Coroutine extends LuaObject {
         return popped;
     }
 
-    Frame enter(@Nullable Closure closure, int position, int wantedResults) {
+    LuaFrame enter(@Nullable Closure closure, int position, int wantedResults) {
         if (frame.depth >= paidFrames) {
             if (frame.depth >= CALLS_MAX) {
                 throw LuaError.inOperator("stack overflow");
             }
-            budget.allocate(Frame.BYTES);
+            budget.allocate(LuaFrame.BYTES);
             paidFrames++;
         }
-        frame = new Frame(frame, closure, position, wantedResults);
+        frame = new LuaFrame(frame, closure, position, wantedResults);
         return frame;
     }
 
@@ -126,9 +126,9 @@ public final class Coroutine extends LuaObject {
         // The census skips the slots above the top of the stack, so clear them to let Java collect
         // their values.
         Arrays.fill(values, top, values.length, NIL);
-        census.addBytes(OWN_BYTES + (long) Frame.BYTES * paidFrames);
+        census.addBytes(OWN_BYTES + (long) LuaFrame.BYTES * paidFrames);
         census.addArray(values, top);
-        for (Frame call = frame; call != null; call = call.caller) {
+        for (LuaFrame call = frame; call != null; call = call.caller) {
             census.addArray(call.varargs, call.varargs.length);
         }
     }

@@ -5,7 +5,7 @@ import static io.quorate.kv.lua.value.Nil.NIL;
 import io.quorate.kv.lua.compiler.Instruction;
 import io.quorate.kv.lua.compiler.Op;
 import io.quorate.kv.lua.compiler.Prototype;
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.Values;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ final class FastPath {
      * Runs until it reaches an instruction that the {@link Interpreter} must execute, and returns
      * that instruction.
      */
-    static Instruction run(Coroutine thread, Frame frame, LuaTable globals, Budget budget) {
+    static Instruction run(Coroutine thread, LuaFrame frame, LuaTable globals, ScriptBudget budget) {
         Closure closure = frame.luaFunction();
         Prototype code = closure.prototype;
         Object[] stack = thread.values;
@@ -148,7 +148,7 @@ final class FastPath {
     }
 
     /** The value of {@code object[key]}, or null if that needs a metamethod or is an error. */
-    private static @Nullable Object plainValue(Object object, Object key, Budget budget) {
+    private static @Nullable Object plainValue(Object object, Object key, ScriptBudget budget) {
         if (object instanceof LuaTable table) {
             Object value = table.get(key, budget);
             return value != NIL || table.metatable() == null ? value : null;

@@ -5,7 +5,7 @@ import static io.quorate.kv.lua.value.Nil.NIL;
 import io.quorate.kv.lua.compiler.Instruction;
 import io.quorate.kv.lua.compiler.Op;
 import io.quorate.kv.lua.compiler.Prototype;
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Census;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
@@ -25,7 +25,7 @@ final class Interpreter {
     private static final List<String> FOR_VALUES = List.of("initial value", "limit", "step");
 
     private final Machine machine;
-    private final Budget budget;
+    private final ScriptBudget budget;
     private final Operators operators;
 
     Interpreter(Machine machine) {
@@ -35,10 +35,10 @@ final class Interpreter {
     }
 
     /** Runs until all calls above a frame have returned, or the coroutine yields. */
-    void runUntil(Coroutine thread, Frame caller) {
+    void runUntil(Coroutine thread, LuaFrame caller) {
         long held = budget.held();
         while (thread.frame.depth > caller.depth && thread.status == Coroutine.Status.RUNNING) {
-            Frame frame = thread.frame;
+            LuaFrame frame = thread.frame;
             Instruction instruction = FastPath.run(thread, frame, machine.globals(), budget);
             budget.step(INSTRUCTION_STEPS);
             budget.release(held);
@@ -46,7 +46,7 @@ final class Interpreter {
         }
     }
 
-    private void execute(Coroutine thread, Frame frame, Instruction instruction) {
+    private void execute(Coroutine thread, LuaFrame frame, Instruction instruction) {
         int position = frame.base() + instruction.a();
         switch (instruction.op()) {
             case CALL -> call(thread, position, instruction.b());
@@ -184,7 +184,7 @@ final class Interpreter {
             return;
         }
         budget.step(CALL_STEPS);
-        Frame replaced = thread.frame;
+        LuaFrame replaced = thread.frame;
         int end = thread.top;
         thread.drop();
         thread.push(thread.values, position, end, Instruction.ALL);
@@ -218,7 +218,7 @@ final class Interpreter {
         int parametersEnd = position + 1 + prototype.parameters();
         budget.step(prototype.parameters());
         thread.reserve(position + 1 + prototype.slots());
-        Frame frame = thread.enter(closure, position, wantedResults);
+        LuaFrame frame = thread.enter(closure, position, wantedResults);
         while (thread.top < parametersEnd) {
             thread.values[thread.top++] = NIL;
         }

@@ -4,7 +4,7 @@ import static io.quorate.kv.lua.value.Nil.NIL;
 
 import io.quorate.kv.lua.compiler.Instruction;
 import io.quorate.kv.lua.compiler.Prototype;
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Buffer;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
@@ -18,7 +18,7 @@ import java.util.Set;
 /** One run of a script: its globals, its coroutines and its budget. Not thread-safe. */
 public final class Machine {
 
-    private final Budget budget;
+    private final ScriptBudget budget;
     private final Set<LuaFix> fixes;
     private final LuaTable globals;
     private final Operators operators;
@@ -34,7 +34,7 @@ public final class Machine {
     /**
      * @param globals a shared table, of which this run gets a copy with {@code _G} bound to it
      */
-    public Machine(LuaTable globals, LuaTable stringMetatable, Budget budget, Set<LuaFix> fixes) {
+    public Machine(LuaTable globals, LuaTable stringMetatable, ScriptBudget budget, Set<LuaFix> fixes) {
         this.budget = budget;
         this.fixes = fixes;
         this.globals = globals.copyForRun(budget);
@@ -50,7 +50,7 @@ public final class Machine {
                 });
     }
 
-    public Budget budget() {
+    public ScriptBudget budget() {
         return budget;
     }
 
@@ -110,7 +110,7 @@ public final class Machine {
     /** Calls a function from a {@link Builtin}. The builtin must not catch a {@link LuaError}. */
     public Object[] call(Object function, Object... arguments) {
         Coroutine thread = thread();
-        Frame caller = thread.frame;
+        LuaFrame caller = thread.frame;
         int position = thread.top;
         enterCall();
         thread.callsFromJava++;
@@ -126,7 +126,7 @@ public final class Machine {
     /** Calls a function, and catches any Lua error. An exceeded budget is not caught. */
     public Outcome protectedCall(Object function, Object... arguments) {
         Coroutine thread = thread();
-        Frame frame = thread.frame;
+        LuaFrame frame = thread.frame;
         int top = thread.top;
         int callsFromJava = thread.callsFromJava;
         int depth = budget.depth();
@@ -215,13 +215,13 @@ public final class Machine {
     /**
      * Turns an error into an outcome. Call it while the frames that raised the error still exist.
      */
-    private Outcome failure(LuaError error, Frame raiser, int depthOfCatcher) {
+    private Outcome failure(LuaError error, LuaFrame raiser, int depthOfCatcher) {
         budget.unwindTo(depthOfCatcher);
         Object value = error.value();
         if (error.level() != LuaError.NO_LEVEL && value instanceof String message) {
             value = new Buffer(budget).add(position(raiser, error.level())).add(message).build();
         }
-        Frame blamed = raiser.closure == null ? raiser.caller : raiser;
+        LuaFrame blamed = raiser.closure == null ? raiser.caller : raiser;
         if (blamed == null || blamed.closure == null) {
             return new Outcome.Failed(value, "=[C]", -1);
         }
@@ -233,8 +233,8 @@ public final class Machine {
      * The source name and line of the call that is {@code level} levels above a frame, if that call
      * is a Lua function.
      */
-    private String position(Frame from, int level) {
-        Frame frame = from;
+    private String position(LuaFrame from, int level) {
+        LuaFrame frame = from;
         long remaining = level;
         for (; frame != null && remaining > 0; frame = frame.caller) {
             budget.step(1);

@@ -4,7 +4,7 @@ import static io.quorate.kv.lua.value.Nil.NIL;
 
 import io.quorate.kv.lua.compiler.Op;
 import io.quorate.kv.lua.compiler.Variable;
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.Values;
@@ -18,7 +18,7 @@ public final class Operators {
     private static final int POWER_STEPS = 32;
 
     private final Machine machine;
-    private final Budget budget;
+    private final ScriptBudget budget;
     private final LuaTable stringMetatable;
 
     Operators(Machine machine, LuaTable stringMetatable) {

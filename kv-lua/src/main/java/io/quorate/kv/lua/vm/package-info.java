@@ -8,7 +8,7 @@
  * <ul>
  *   <li>Executing: {@code Interpreter}, and {@code FastPath} for the simple instructions; {@link
  *       Operators}, {@link RoundedMath}.
- *   <li>Stacks: {@link Coroutine}, {@code Frame}.
+ *   <li>Stacks: {@link Coroutine}, {@code LuaFrame}.
  *   <li>Functions: a {@code Closure} is written in Lua, and a {@link Builtin} in Java, with its
  *       arguments in a {@link Call}.
  *   <li>Upgrades: {@link LuaFix} names the corrections of results.

@@ -64,17 +64,17 @@ final class IsolatedUnits {
 
     List<UnitResult> run() {
         UnitBudget budget = new UnitBudget(context.work(), limits, turn);
-        Interpreter interpreter = interpreter(budget);
+        UnitRunner runner = runner(budget);
         boolean isLast;
         do {
             Unit unit = Unit.decode(in);
             units.add(unit);
             LargeUnit large = largeIn(unit);
             try {
-                results.add(run(unit, interpreter, budget));
+                results.add(run(unit, runner, budget));
                 isLast = !in.hasMore() || !budget.allowsAnotherUnit();
                 if (isLast) {
-                    interpreter.writeBack();
+                    runner.writeBack();
                 }
             } catch (KvException e) {
                 return refuseLastUnit(large, budget, e);
@@ -88,20 +88,20 @@ final class IsolatedUnits {
         return limits.call() == null ? null : LargeUnit.in(unit);
     }
 
-    private UnitResult run(Unit unit, Interpreter interpreter, UnitBudget budget) {
+    private UnitResult run(Unit unit, UnitRunner runner, UnitBudget budget) {
         LargeUnit large = largeIn(unit);
         budget.beginUnit(large != null);
         if (large == null) {
-            return interpreter.run(unit);
+            return runner.run(unit);
         }
         Unit request = large.receive(context, Objects.requireNonNull(limits.call()));
         return request == null
                 ? PIECE_STORED
-                : interpreter.run(
+                : runner.run(
                         request,
                         replies ->
                                 budget.fitsIntoReply()
-                                        ? Interpreter.inline(replies)
+                                        ? UnitRunner.inline(replies)
                                         : large.attach(context, replies));
     }
 
@@ -124,8 +124,8 @@ final class IsolatedUnits {
         return results;
     }
 
-    private Interpreter interpreter(Budget budget) {
-        return new Interpreter(new Databases(context, budget, new Random(seed), version, commands));
+    private UnitRunner runner(Budget budget) {
+        return new UnitRunner(new Databases(context, budget, new Random(seed), version, commands));
     }
 
     private UnitResult refusal(KvException failure) {
@@ -142,11 +142,11 @@ final class IsolatedUnits {
         context.discardChanges();
         results.clear();
         UnitBudget budget = new UnitBudget(context.work(), limits, turn);
-        Interpreter interpreter = interpreter(budget);
+        UnitRunner runner = runner(budget);
         for (Unit unit : units.subList(0, units.size() - 1)) {
-            results.add(run(unit, interpreter, budget));
+            results.add(run(unit, runner, budget));
         }
-        interpreter.writeBack();
+        runner.writeBack();
         results.add(ofLast);
         return results;
     }

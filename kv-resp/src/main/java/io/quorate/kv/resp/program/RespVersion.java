@@ -79,15 +79,15 @@ enum RespVersion {
                 HeapTurn turn,
                 Bytes units) {
             Budget budget = new CallBudget();
-            Interpreter interpreter =
-                    new Interpreter(
+            UnitRunner runner =
+                    new UnitRunner(
                             new Databases(context, budget, context.random(), number(), commands));
             Fields in = new Fields(units);
             List<UnitResult> results = new ArrayList<>();
             do {
-                results.add(interpreter.run(Unit.decode(in)));
+                results.add(runner.run(Unit.decode(in)));
             } while (in.hasMore() && budget.allowsAnotherUnit());
-            interpreter.writeBack();
+            runner.writeBack();
             return results;
         }
     },

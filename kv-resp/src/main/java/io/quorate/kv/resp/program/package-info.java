@@ -8,7 +8,7 @@
  * {@code wire} has requests and replies, and each other subpackage has a group of commands.
  *
  * <ul>
- *   <li>A call: {@code Interpreter} executes each {@link Unit} to a {@link UnitResult}, and {@code
+ *   <li>A call: {@code UnitRunner} executes each {@link Unit} to a {@link UnitResult}, and {@code
  *       IsolatedUnits} keeps a unit that exceeds a limit from affecting others.
  *   <li>Limits: {@link UnitBudget}, {@code CallBudget}, {@code HeapTurn}. {@link LargeUnit} carries
  *       large requests and replies.

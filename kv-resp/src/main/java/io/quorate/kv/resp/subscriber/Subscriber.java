@@ -31,7 +31,7 @@ public final class Subscriber {
         boolean mayReceive(Bytes channel, Bytes payload);
 
         /** Queues a message behind the replies that are ready. */
-        void push(Frame message);
+        void push(SharedBytes message);
 
         /** Sends as many queued messages as the client accepts. */
         void flush();
@@ -50,7 +50,7 @@ public final class Subscriber {
             new AtomicIntegerArray(SubscriptionKind.values().length);
 
     /** For each confirmation that is not sent yet, the messages that must follow it. */
-    private final Deque<List<Frame>> unconfirmed = new ArrayDeque<>(1);
+    private final Deque<List<SharedBytes>> unconfirmed = new ArrayDeque<>(1);
 
     private final AtomicLong unconfirmedBytes = new AtomicLong();
     private volatile boolean subscribed;
@@ -112,7 +112,7 @@ public final class Subscriber {
     public void close() {
         closed = true;
         removeAll();
-        unconfirmed.forEach(messages -> messages.forEach(Frame::release));
+        unconfirmed.forEach(messages -> messages.forEach(SharedBytes::release));
         unconfirmed.clear();
     }
 
@@ -123,7 +123,7 @@ public final class Subscriber {
 
     /** Returns the oldest confirmation together with the messages that have waited for it. */
     public Bytes endConfirmation(Reply confirmation) {
-        for (Frame message : Objects.requireNonNullElse(unconfirmed.poll(), List.<Frame>of())) {
+        for (SharedBytes message : Objects.requireNonNullElse(unconfirmed.poll(), List.<SharedBytes>of())) {
             confirmation.raw(message.bytes());
             unconfirmedBytes.addAndGet(-message.bytes().size());
             message.release();
@@ -131,7 +131,7 @@ public final class Subscriber {
         return confirmation.bytes();
     }
 
-    void push(Frame message) {
+    void push(SharedBytes message) {
         if (closed || unconfirmed.isEmpty()) {
             output.push(message);
         } else {

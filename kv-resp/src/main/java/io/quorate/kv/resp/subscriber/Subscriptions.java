@@ -140,8 +140,8 @@ public final class Subscriptions implements EventConsumer {
         }
         Bytes channel = parts.get(parts.size() - 2);
         Bytes payload = parts.get(parts.size() - 1);
-        Map<Boolean, Frame> byProtocol = new HashMap<>(4);
-        Function<Boolean, Frame> encode = resp3 -> frame(resp3, kind, parts);
+        Map<Boolean, SharedBytes> byProtocol = new HashMap<>(4);
+        Function<Boolean, SharedBytes> encode = resp3 -> frame(resp3, kind, parts);
         subscribers.forEach(
                 (subscriber, afterVersion) -> {
                     if (version > afterVersion
@@ -151,7 +151,7 @@ public final class Subscriptions implements EventConsumer {
                         reached.add(subscriber);
                     }
                 });
-        for (Frame frame : byProtocol.values()) {
+        for (SharedBytes frame : byProtocol.values()) {
             unflushedBytes += frame.bytes().size();
         }
         if (unflushedBytes > UNFLUSHED_BYTES_MAX) {
@@ -159,16 +159,16 @@ public final class Subscriptions implements EventConsumer {
         }
     }
 
-    Frame frame(boolean resp3, SubscriptionKind kind, List<Bytes> parts) {
+    SharedBytes frame(boolean resp3, SubscriptionKind kind, List<Bytes> parts) {
         Reply message = new Reply(resp3).push(1 + parts.size()).bulk(kind.word("message"));
         parts.forEach(message::bulk);
         // Copy to an array of the exact size: a reply's buffer can be twice as large as its
         // content.
-        return new Frame(Bytes.wrap(message.bytes().toByteArray()), memory);
+        return new SharedBytes(Bytes.wrap(message.bytes().toByteArray()), memory);
     }
 
     void send(Subscriber subscriber, Bytes push) {
-        subscriber.push(new Frame(Bytes.wrap(push.toByteArray()), memory));
+        subscriber.push(new SharedBytes(Bytes.wrap(push.toByteArray()), memory));
         subscriber.output().flush();
         node.disconnectSlow(this, List.of(subscriber));
     }

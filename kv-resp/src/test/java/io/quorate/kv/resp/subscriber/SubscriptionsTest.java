@@ -39,7 +39,7 @@ class SubscriptionsTest {
 
     private static final class Peer implements Subscriber.Output {
         final Subscriber subscriber;
-        final List<Frame> frames = new ArrayList<>();
+        final List<SharedBytes> frames = new ArrayList<>();
         boolean usesResp3;
         int flushes;
         boolean isClosed;
@@ -74,7 +74,7 @@ class SubscriptionsTest {
         }
 
         @Override
-        public void push(Frame message) {
+        public void push(SharedBytes message) {
             frames.add(message);
         }
 
@@ -226,7 +226,7 @@ class SubscriptionsTest {
     @Test
     void aFrameHoldsMemoryOnceUntilItsLastHolderReleasesIt() {
         BufferLimit buffers = budget.buffers();
-        Frame frame = new Frame(Bytes.wrap(new byte[1 << 16]), buffers.open(() -> {}));
+        SharedBytes frame = new SharedBytes(Bytes.wrap(new byte[1 << 16]), buffers.open(() -> {}));
 
         frame.retain();
         frame.retain();

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.quorate.fuzz.FuzzTarget;
 import io.quorate.kv.lua.compiler.Prototype;
 import io.quorate.kv.lua.library.StandardLibraries;
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.MemoryLimitException;
@@ -85,7 +85,7 @@ class LuaFuzzTest extends FuzzTarget {
 
         private final String[] programAndData;
         private final long limit;
-        private final Budget budget;
+        private final ScriptBudget budget;
         private final Machine machine;
         private final List<Object> effects = new ArrayList<>();
         private Prototype code;
@@ -94,7 +94,7 @@ class LuaFuzzTest extends FuzzTarget {
         Run(String text, int replica) {
             programAndData = text.split(DATA, 2);
             limit = text.startsWith(LARGE) ? 2 << 20 : 64 << 10;
-            budget = new Budget(this::charge, limit);
+            budget = new ScriptBudget(this::charge, limit);
             Set<LuaFix> fixes =
                     text.contains(WITHOUT_FIXES) ? Set.of() : EnumSet.allOf(LuaFix.class);
             machine = StandardLibraries.start(GLOBALS.get(replica), budget, () -> 1, fixes);
@@ -115,7 +115,7 @@ class LuaFuzzTest extends FuzzTarget {
             try {
                 code =
                         Prototype.compile(
-                                programAndData[0], "=fuzz", new Budget(any -> {}, 8 << 20));
+                                programAndData[0], "=fuzz", new ScriptBudget(any -> {}, 8 << 20));
                 return true;
             } catch (LuaError refused) {
                 effects.add(refused.getMessage());

@@ -2,7 +2,7 @@ package io.quorate.kv.resp.program.script;
 
 import static io.quorate.kv.lua.value.Nil.NIL;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.Values;
 import io.quorate.kv.resp.program.data.Database;
@@ -19,9 +19,9 @@ final class ReplyWriter {
     private final Reply reply;
     private final boolean scriptUsesResp3;
     private final Database db;
-    private final Budget budget;
+    private final ScriptBudget budget;
 
-    ReplyWriter(Reply reply, boolean scriptUsesResp3, Database db, Budget budget) {
+    ReplyWriter(Reply reply, boolean scriptUsesResp3, Database db, ScriptBudget budget) {
         this.reply = reply;
         this.scriptUsesResp3 = scriptUsesResp3;
         this.db = db;

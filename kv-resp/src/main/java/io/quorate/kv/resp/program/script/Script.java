@@ -2,7 +2,7 @@ package io.quorate.kv.resp.program.script;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.lua.compiler.Prototype;
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.MemoryLimitException;
 import io.quorate.kv.resp.program.wire.InlineRequest;
@@ -50,7 +50,7 @@ record Script(String sha, Bytes text, Prototype code, Writes writes) {
         try {
             Prototype code =
                     Prototype.compile(
-                            source, "@user_script", new Budget(steps -> {}, MEMORY_BYTES_MAX));
+                            source, "@user_script", new ScriptBudget(steps -> {}, MEMORY_BYTES_MAX));
             // Copy the text: a slice would keep the whole batch in memory.
             return new Script(sha, Bytes.wrap(text.toByteArray()), code, writes);
         } catch (LuaError | MemoryLimitException e) {

@@ -1,6 +1,6 @@
 package io.quorate.kv.resp.program.script;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.resp.program.data.Access;
 import io.quorate.kv.resp.program.data.DataCommand;
@@ -68,7 +68,7 @@ final class ScriptClient {
     }
 
     /** Runs a command, and returns its reply or its error as a Lua value. */
-    Object call(Request request, Budget script) {
+    Object call(Request request, ScriptBudget script) {
         Reply empty = new Reply(isResp3, new ScriptReply(bytes -> fits(bytes, script)));
         Reply reply = execute(request, empty, script::requireRoom);
         if (!databases.has(Fix.CALL_LIMITS)) {
@@ -78,7 +78,7 @@ final class ScriptClient {
     }
 
     /** Whether a script could hold a reply. May wait for the heap that it takes. */
-    private boolean fits(long replyBytes, Budget script) {
+    private boolean fits(long replyBytes, ScriptBudget script) {
         databases.budget().awaitHeap(script.usedBytes() + replyBytes);
         return replyBytes <= databases.budget().limits().scriptBytesMax();
     }

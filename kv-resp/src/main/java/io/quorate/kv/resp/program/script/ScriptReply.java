@@ -3,7 +3,7 @@ package io.quorate.kv.resp.program.script;
 import static io.quorate.kv.lua.value.Nil.NIL;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.NumberParser;
 import io.quorate.kv.resp.program.wire.Pieces;
@@ -54,7 +54,7 @@ final class ScriptReply implements ReplySink {
      * Creates a table with one field, whose name is the type of the reply, such as {@code ok} or
      * {@code err}.
      */
-    static LuaTable tagged(String tag, Object value, Budget budget) {
+    static LuaTable tagged(String tag, Object value, ScriptBudget budget) {
         LuaTable table = new LuaTable(budget);
         table.put(tag, value, budget);
         return table;
@@ -126,16 +126,16 @@ final class ScriptReply implements ReplySink {
 
     private static long bytesMin(Object part) {
         if (part instanceof Bytes string) {
-            return Budget.stringBytes(string.size());
+            return ScriptBudget.stringBytes(string.size());
         } else if (part instanceof Pieces string) {
-            return Budget.stringBytes(string.size());
+            return ScriptBudget.stringBytes(string.size());
         }
         // A table takes more than an empty string.
-        return part instanceof Aggregate || part instanceof Line ? Budget.stringBytes(0) : 0;
+        return part instanceof Aggregate || part instanceof Line ? ScriptBudget.stringBytes(0) : 0;
     }
 
     /** Takes the next value. No command's reply is deeply nested. */
-    Object read(Budget budget) {
+    Object read(ScriptBudget budget) {
         budget.step(VALUE_STEPS);
         Object part = parts.removeFirst();
         if (part instanceof Bytes string) {
@@ -150,7 +150,7 @@ final class ScriptReply implements ReplySink {
         return part instanceof Line line ? table(line, budget) : part;
     }
 
-    private LuaTable table(Aggregate aggregate, Budget budget) {
+    private LuaTable table(Aggregate aggregate, ScriptBudget budget) {
         char type = aggregate.type();
         LuaTable table = new LuaTable(budget);
         for (int i = 1; i <= aggregate.size(); i++) {
@@ -163,7 +163,7 @@ final class ScriptReply implements ReplySink {
         return type == '*' ? table : tagged(type == '%' ? "map" : "set", table, budget);
     }
 
-    private static LuaTable table(Line line, Budget budget) {
+    private static LuaTable table(Line line, ScriptBudget budget) {
         String text = line.text();
         return switch (line.type()) {
             case '+' -> tagged("ok", budget.paid(text), budget);

@@ -2,7 +2,7 @@ package io.quorate.kv.resp.program.script;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.lua.library.StandardLibraries;
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.MemoryLimitException;
 import io.quorate.kv.lua.value.Values;
@@ -39,7 +39,7 @@ final class ScriptRun {
 
     private final Database db;
     private final ScriptClient client;
-    private final Budget budget;
+    private final ScriptBudget budget;
     private final UnitLimits limits;
     private long ownSteps;
     private long peakBytes;
@@ -57,7 +57,7 @@ final class ScriptRun {
                         db.all(),
                         db.index(),
                         isReadOnlyCommand || script.writes() == Script.Writes.NONE);
-        this.budget = new Budget(this::charge, limits.scriptBytesMax());
+        this.budget = new ScriptBudget(this::charge, limits.scriptBytesMax());
     }
 
     /** Runs the script. The first arguments are its keys. */

@@ -3,7 +3,7 @@ package io.quorate.kv.resp.program.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.kv.lua.value.Budget;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.MemoryLimitException;
 import io.quorate.kv.resp.FakeNode;
@@ -48,13 +48,13 @@ class ScriptReplyTest {
 
     @Test
     void keepsAllThatTheScriptReadsWithinItsMemory() {
-        Budget ample = budget(Long.MAX_VALUE);
+        ScriptBudget ample = budget(Long.MAX_VALUE);
         strings(Long.MAX_VALUE).read(ample);
         long needed = ample.usedBytes();
 
         for (long bytes = 0; bytes < needed; bytes += 7) {
             ScriptReply reply = strings(bytes);
-            Budget budget = budget(bytes);
+            ScriptBudget budget = budget(bytes);
             assertThatThrownBy(() -> reply.read(budget)).isInstanceOf(MemoryLimitException.class);
         }
         assertThat(((LuaTable) strings(needed).read(budget(needed))).length()).isEqualTo(ELEMENTS);
@@ -104,7 +104,7 @@ class ScriptReplyTest {
         return kept;
     }
 
-    private static Budget budget(long bytesMax) {
-        return new Budget(steps -> {}, bytesMax);
+    private static ScriptBudget budget(long bytesMax) {
+        return new ScriptBudget(steps -> {}, bytesMax);
     }
 }

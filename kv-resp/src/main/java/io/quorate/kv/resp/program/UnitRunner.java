@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Executes each {@link Unit} (a command or transaction) of one program call on the databases. */
-record Interpreter(Databases databases, PermitFormat permits) {
+record UnitRunner(Databases databases, PermitFormat permits) {
 
-    Interpreter(Databases databases) {
+    UnitRunner(Databases databases) {
         this(databases, new PermitFormat());
     }
 
     UnitResult run(Unit unit) {
-        return run(unit, Interpreter::inline);
+        return run(unit, UnitRunner::inline);
     }
 
     static UnitResult inline(List<Reply> replies) {

@@ -7,7 +7,7 @@ import io.quorate.kv.protocol.BufferLimit;
  * Encoded bytes that wait to be sent to one or more connections of an event loop. Their memory is
  * counted once, for as long as any connection holds them.
  */
-public final class Frame {
+public final class SharedBytes {
 
     private static final int OBJECT_BYTES = 96;
 
@@ -15,7 +15,7 @@ public final class Frame {
     private final BufferLimit.Share memory;
     private int holders;
 
-    public Frame(Bytes bytes, BufferLimit.Share memory) {
+    public SharedBytes(Bytes bytes, BufferLimit.Share memory) {
         this.bytes = bytes;
         this.memory = memory;
     }

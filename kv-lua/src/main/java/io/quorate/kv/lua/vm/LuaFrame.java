@@ -8,11 +8,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The call frame of a function that has not returned yet. */
-final class Frame {
+final class LuaFrame {
 
     static final int BYTES = 64;
 
-    final @Nullable Frame caller;
+    final @Nullable LuaFrame caller;
 
     /** The function, or null if it is written in Java. */
     final @Nullable Closure closure;
@@ -33,7 +33,7 @@ final class Frame {
     /** The number of frames between the caller and this one that tail calls have replaced. */
     int tailCalls;
 
-    Frame(@Nullable Frame caller, @Nullable Closure closure, int position, int wantedResults) {
+    LuaFrame(@Nullable LuaFrame caller, @Nullable Closure closure, int position, int wantedResults) {
         this.caller = caller;
         this.closure = closure;
         this.position = position;

@@ -13,7 +13,7 @@ import java.util.function.LongConsumer;
  * allocation also counts as <em>held</em>, and is added to the census's total, until the
  * interpreter {@linkplain #release releases} it.
  */
-public final class Budget {
+public final class ScriptBudget {
 
     private static final long REGION_BYTES = 2 << 20;
 
@@ -42,7 +42,7 @@ public final class Budget {
      * @param meter receives the charged steps in batches. It can end the run by throwing any
      *     exception other than a {@link LuaError}
      */
-    public Budget(LongConsumer meter, long bytesMax) {
+    public ScriptBudget(LongConsumer meter, long bytesMax) {
         this.meter = meter;
         this.bytesMax = bytesMax;
     }
