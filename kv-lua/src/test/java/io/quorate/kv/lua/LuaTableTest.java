@@ -4,8 +4,8 @@ import static io.quorate.kv.lua.value.Nil.NIL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaTable;
+import io.quorate.kv.lua.value.ScriptBudget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

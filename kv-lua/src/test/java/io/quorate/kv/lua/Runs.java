@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.lua.compiler.Prototype;
 import io.quorate.kv.lua.library.StandardLibraries;
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Values;
 import io.quorate.kv.lua.vm.LuaFix;
 import io.quorate.kv.lua.vm.Machine;

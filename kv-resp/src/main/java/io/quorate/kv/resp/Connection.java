@@ -219,7 +219,8 @@ final class Connection extends ClientHandler implements Client.Link {
         if (pieces != null) {
             Stream.concat(pieces.stream(), Stream.of(reply))
                     .filter(piece -> !piece.isEmpty())
-                    .forEach(piece -> backlog.addOfLargeReply(new SharedBytes(piece, largeReplies)));
+                    .forEach(
+                            piece -> backlog.addOfLargeReply(new SharedBytes(piece, largeReplies)));
             return true;
         }
         if (!backlog.isEmpty()) {

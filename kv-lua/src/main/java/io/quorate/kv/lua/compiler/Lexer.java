@@ -2,10 +2,10 @@ package io.quorate.kv.lua.compiler;
 
 import static io.quorate.kv.lua.value.Nil.NIL;
 
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Census;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.NumberParser;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Values;
 import java.util.HashMap;
 import java.util.Map;

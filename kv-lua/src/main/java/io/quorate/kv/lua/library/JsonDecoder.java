@@ -3,11 +3,11 @@ package io.quorate.kv.lua.library;
 import static io.quorate.kv.lua.value.Nil.NIL;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Buffer;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.NumberParser;
+import io.quorate.kv.lua.value.ScriptBudget;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

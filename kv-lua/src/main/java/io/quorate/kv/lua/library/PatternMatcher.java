@@ -1,7 +1,7 @@
 package io.quorate.kv.lua.library;
 
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaError;
+import io.quorate.kv.lua.value.ScriptBudget;
 import java.util.Arrays;
 
 /**

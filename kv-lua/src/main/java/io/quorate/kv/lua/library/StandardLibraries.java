@@ -1,7 +1,7 @@
 package io.quorate.kv.lua.library;
 
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaTable;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.vm.LuaFix;
 import io.quorate.kv.lua.vm.Machine;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.quorate.kv.lua.library;
 
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Buffer;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Values;
 import io.quorate.kv.lua.vm.Call;
 import java.util.ArrayList;

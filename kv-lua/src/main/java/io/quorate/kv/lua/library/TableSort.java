@@ -2,9 +2,9 @@ package io.quorate.kv.lua.library;
 
 import static io.quorate.kv.lua.value.Nil.NIL;
 
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Values;
 import io.quorate.kv.lua.vm.Call;
 import io.quorate.kv.lua.vm.Machine;

@@ -39,7 +39,11 @@ public final class NumberFormat {
      * @param isAlternate whether the flag {@code #} is set
      */
     public static String format(
-            double number, char conversion, int precision, boolean isAlternate, ScriptBudget budget) {
+            double number,
+            char conversion,
+            int precision,
+            boolean isAlternate,
+            ScriptBudget budget) {
         if (Double.isNaN(number)) {
             return "-nan";
         }

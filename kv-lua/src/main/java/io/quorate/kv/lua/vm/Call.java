@@ -3,9 +3,9 @@ package io.quorate.kv.lua.vm;
 import static io.quorate.kv.lua.value.Nil.NIL;
 
 import io.quorate.kv.lua.compiler.Variable;
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Values;
 import java.util.Arrays;
 

@@ -1,8 +1,8 @@
 package io.quorate.kv.lua.vm;
 
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Census;
 import io.quorate.kv.lua.value.LuaObject;
+import io.quorate.kv.lua.value.ScriptBudget;
 
 /**
  * An upvalue: a local variable that a closure has captured. The cell takes the variable's place on

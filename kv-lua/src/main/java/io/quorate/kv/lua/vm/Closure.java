@@ -1,9 +1,9 @@
 package io.quorate.kv.lua.vm;
 
 import io.quorate.kv.lua.compiler.Prototype;
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Census;
 import io.quorate.kv.lua.value.LuaObject;
+import io.quorate.kv.lua.value.ScriptBudget;
 
 /** A function that is written in Lua, with its upvalues. */
 final class Closure extends LuaObject {

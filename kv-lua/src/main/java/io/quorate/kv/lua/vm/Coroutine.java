@@ -3,10 +3,10 @@ package io.quorate.kv.lua.vm;
 import static io.quorate.kv.lua.value.Nil.NIL;
 
 import io.quorate.kv.lua.compiler.Instruction;
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Census;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaObject;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Values;
 import java.util.Arrays;
 import java.util.Objects;

@@ -5,8 +5,8 @@ import static io.quorate.kv.lua.value.Nil.NIL;
 import io.quorate.kv.lua.compiler.Instruction;
 import io.quorate.kv.lua.compiler.Op;
 import io.quorate.kv.lua.compiler.Prototype;
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaTable;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Values;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,8 @@ final class FastPath {
      * Runs until it reaches an instruction that the {@link Interpreter} must execute, and returns
      * that instruction.
      */
-    static Instruction run(Coroutine thread, LuaFrame frame, LuaTable globals, ScriptBudget budget) {
+    static Instruction run(
+            Coroutine thread, LuaFrame frame, LuaTable globals, ScriptBudget budget) {
         Closure closure = frame.luaFunction();
         Prototype code = closure.prototype;
         Object[] stack = thread.values;

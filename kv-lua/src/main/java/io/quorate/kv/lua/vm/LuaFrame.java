@@ -33,7 +33,8 @@ final class LuaFrame {
     /** The number of frames between the caller and this one that tail calls have replaced. */
     int tailCalls;
 
-    LuaFrame(@Nullable LuaFrame caller, @Nullable Closure closure, int position, int wantedResults) {
+    LuaFrame(
+            @Nullable LuaFrame caller, @Nullable Closure closure, int position, int wantedResults) {
         this.caller = caller;
         this.closure = closure;
         this.position = position;

@@ -4,10 +4,10 @@ import static io.quorate.kv.lua.value.Nil.NIL;
 
 import io.quorate.kv.lua.compiler.Instruction;
 import io.quorate.kv.lua.compiler.Prototype;
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Buffer;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
+import io.quorate.kv.lua.value.ScriptBudget;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -34,7 +34,8 @@ public final class Machine {
     /**
      * @param globals a shared table, of which this run gets a copy with {@code _G} bound to it
      */
-    public Machine(LuaTable globals, LuaTable stringMetatable, ScriptBudget budget, Set<LuaFix> fixes) {
+    public Machine(
+            LuaTable globals, LuaTable stringMetatable, ScriptBudget budget, Set<LuaFix> fixes) {
         this.budget = budget;
         this.fixes = fixes;
         this.globals = globals.copyForRun(budget);

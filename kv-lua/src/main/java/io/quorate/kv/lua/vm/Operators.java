@@ -4,9 +4,9 @@ import static io.quorate.kv.lua.value.Nil.NIL;
 
 import io.quorate.kv.lua.compiler.Op;
 import io.quorate.kv.lua.compiler.Variable;
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.LuaTable;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Values;
 import org.jspecify.annotations.Nullable;
 

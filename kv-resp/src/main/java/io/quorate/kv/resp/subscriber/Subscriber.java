@@ -123,7 +123,8 @@ public final class Subscriber {
 
     /** Returns the oldest confirmation together with the messages that have waited for it. */
     public Bytes endConfirmation(Reply confirmation) {
-        for (SharedBytes message : Objects.requireNonNullElse(unconfirmed.poll(), List.<SharedBytes>of())) {
+        for (SharedBytes message :
+                Objects.requireNonNullElse(unconfirmed.poll(), List.<SharedBytes>of())) {
             confirmation.raw(message.bytes());
             unconfirmedBytes.addAndGet(-message.bytes().size());
             message.release();

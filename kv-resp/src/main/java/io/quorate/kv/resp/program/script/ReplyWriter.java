@@ -2,8 +2,8 @@ package io.quorate.kv.resp.program.script;
 
 import static io.quorate.kv.lua.value.Nil.NIL;
 
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaTable;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Values;
 import io.quorate.kv.resp.program.data.Database;
 import io.quorate.kv.resp.program.wire.Reply;

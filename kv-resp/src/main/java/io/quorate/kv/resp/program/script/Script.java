@@ -2,9 +2,9 @@ package io.quorate.kv.resp.program.script;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.lua.compiler.Prototype;
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.MemoryLimitException;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.resp.program.wire.InlineRequest;
 import io.quorate.kv.resp.program.wire.ProtocolException;
 import io.quorate.kv.resp.program.wire.Request;
@@ -50,7 +50,9 @@ record Script(String sha, Bytes text, Prototype code, Writes writes) {
         try {
             Prototype code =
                     Prototype.compile(
-                            source, "@user_script", new ScriptBudget(steps -> {}, MEMORY_BYTES_MAX));
+                            source,
+                            "@user_script",
+                            new ScriptBudget(steps -> {}, MEMORY_BYTES_MAX));
             // Copy the text: a slice would keep the whole batch in memory.
             return new Script(sha, Bytes.wrap(text.toByteArray()), code, writes);
         } catch (LuaError | MemoryLimitException e) {

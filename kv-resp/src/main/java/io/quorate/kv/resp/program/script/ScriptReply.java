@@ -3,9 +3,10 @@ package io.quorate.kv.resp.program.script;
 import static io.quorate.kv.lua.value.Nil.NIL;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.lua.value.ScriptBudget;
+import io.quorate.kv.lua.value.Census;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.NumberParser;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.resp.program.wire.Pieces;
 import io.quorate.kv.resp.program.wire.ReplySink;
 import io.quorate.kv.resp.program.wire.Text;
@@ -129,6 +130,9 @@ final class ScriptReply implements ReplySink {
             return ScriptBudget.stringBytes(string.size());
         } else if (part instanceof Pieces string) {
             return ScriptBudget.stringBytes(string.size());
+        } else if (part instanceof Double) {
+            // The number's slot in its table.
+            return Census.VALUE_BYTES;
         }
         // A table takes more than an empty string.
         return part instanceof Aggregate || part instanceof Line ? ScriptBudget.stringBytes(0) : 0;

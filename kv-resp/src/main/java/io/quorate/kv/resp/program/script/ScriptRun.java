@@ -2,9 +2,9 @@ package io.quorate.kv.resp.program.script;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.lua.library.StandardLibraries;
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.MemoryLimitException;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Values;
 import io.quorate.kv.lua.vm.Machine;
 import io.quorate.kv.lua.vm.Outcome;

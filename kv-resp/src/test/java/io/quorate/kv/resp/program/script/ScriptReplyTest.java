@@ -3,9 +3,9 @@ package io.quorate.kv.resp.program.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.MemoryLimitException;
+import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.resp.FakeNode;
 import io.quorate.kv.resp.ProgramClient;
 import io.quorate.kv.resp.program.wire.Pieces;
@@ -15,7 +15,6 @@ import io.quorate.kv.resp.program.wire.Text;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,23 +45,26 @@ class ScriptReplyTest {
         }
     }
 
-    @Test
-    void keepsAllThatTheScriptReadsWithinItsMemory() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keepsAllThatTheScriptReadsWithinItsMemory(boolean hasNumbers) {
         ScriptBudget ample = budget(Long.MAX_VALUE);
-        strings(Long.MAX_VALUE).read(ample);
+        array(hasNumbers, Long.MAX_VALUE).read(ample);
         long needed = ample.usedBytes();
 
         for (long bytes = 0; bytes < needed; bytes += 7) {
-            ScriptReply reply = strings(bytes);
+            ScriptReply reply = array(hasNumbers, bytes);
             ScriptBudget budget = budget(bytes);
             assertThatThrownBy(() -> reply.read(budget)).isInstanceOf(MemoryLimitException.class);
         }
-        assertThat(((LuaTable) strings(needed).read(budget(needed))).length()).isEqualTo(ELEMENTS);
+        assertThat(((LuaTable) array(hasNumbers, needed).read(budget(needed))).length())
+                .isEqualTo(ELEMENTS);
     }
 
-    @Test
-    void dropsWhatNoScriptCouldHold() {
-        assertThatThrownBy(() -> strings(10_000).read(budget(Long.MAX_VALUE)))
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void dropsWhatNoScriptCouldHold(boolean hasNumbers) {
+        assertThatThrownBy(() -> array(hasNumbers, 1_000).read(budget(Long.MAX_VALUE)))
                 .isInstanceOf(NoSuchElementException.class);
     }
 
@@ -92,13 +94,17 @@ class ScriptReplyTest {
         assertThat(new ProgramClient(node).steps("eval", script, 0, protocol)).isEqualTo(steps);
     }
 
-    /** An array of long strings, whose elements were collected apart. */
-    private static ScriptReply strings(long bytesMax) {
+    /** An array of numbers or long strings, whose elements were collected apart. */
+    private static ScriptReply array(boolean hasNumbers, long bytesMax) {
         ScriptReply kept = new ScriptReply(bytes -> bytes <= bytesMax);
         Reply reply = new Reply(false, kept);
         Reply elements = reply.another();
         for (int i = 0; i < ELEMENTS; i++) {
-            elements.bulk("x".repeat(200));
+            if (hasNumbers) {
+                elements.integer(i);
+            } else {
+                elements.bulk("x".repeat(200));
+            }
         }
         reply.array(ELEMENTS).append(elements);
         return kept;
