@@ -94,6 +94,7 @@ final class TokenCommand extends BaseCommand {
             append(users, line);
         }
         print(tokenFile == null ? token : null, users == null ? line : null, json);
+        requireOutput();
         return ExitCode.DONE;
     }
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.admin.access.UsersText;
 import io.quorate.kv.protocol.KvToken;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -28,6 +30,15 @@ class TokenCommandTest {
         Cli json = Cli.run("token", "new", "alice", "--role=READ", "--days=9", "--json");
         assertThat(json.json().get("token")).asString().startsWith("alice.");
         assertThat(json.json().get("line")).asString().contains("alice read").contains(" until ");
+    }
+
+    @Test
+    void aTokenThatNobodyReceivesIsAFailure() {
+        PrintWriter lost = new PrintWriter(new StringWriter());
+        lost.close();
+        PrintWriter err = new PrintWriter(new StringWriter());
+
+        assertThat(Main.run(lost, err, "token", "new", "alice", "--role=write")).isOne();
     }
 
     @Test

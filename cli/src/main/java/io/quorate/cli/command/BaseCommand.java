@@ -19,6 +19,13 @@ public abstract class BaseCommand implements Callable<Integer> {
         return spec.commandLine().getOut();
     }
 
+    /** Flushes the output, and aborts the command if it can no longer be written. */
+    public final void requireOutput() {
+        if (out().checkError()) {
+            throw new OutputLostException();
+        }
+    }
+
     /** Standard error: progress, warnings and errors. */
     public final PrintWriter err() {
         return spec.commandLine().getErr();

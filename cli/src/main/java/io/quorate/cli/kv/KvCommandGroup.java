@@ -7,7 +7,6 @@ import io.quorate.cli.command.ByteText;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.GivenOptions;
-import io.quorate.cli.command.OutputLostException;
 import io.quorate.cli.command.Subcommands;
 import io.quorate.cli.command.Terminal;
 import io.quorate.cli.command.UsageException;
@@ -303,13 +302,6 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
     /** Prints the result of a write, after {@code OK}. */
     void printDone(Json object, String result) {
         print(object, "OK, " + result);
-    }
-
-    /** Flushes the output, and aborts the command if it can no longer be written. */
-    void requireOutput() {
-        if (out().checkError()) {
-            throw new OutputLostException();
-        }
     }
 
     /** Converts an argument to a key or value; with {@code --hex}, from hexadecimal digits. */

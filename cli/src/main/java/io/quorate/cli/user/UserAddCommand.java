@@ -76,6 +76,7 @@ final class UserAddCommand extends UserCommand {
         report(
                 newToken.addTo(UserText.json(added), token),
                 UserText.text(added) + System.lineSeparator() + newToken.text(token));
+        requireOutput();
         return ExitCode.DONE;
     }
 

@@ -45,6 +45,7 @@ final class UserLoginCommand extends UserCommand {
         }
         newToken.save(token);
         report(newToken.addTo(new Json().put("name", name), token), newToken.text(token));
+        requireOutput();
         return ExitCode.DONE;
     }
 

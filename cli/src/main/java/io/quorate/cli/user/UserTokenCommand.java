@@ -47,6 +47,7 @@ final class UserTokenCommand extends UserCommand {
         newToken.saveAnd(
                 token, () -> changed((editor, user) -> add(user.getSecretsBuilder(), stored)));
         report(newToken.addTo(new Json().put("name", name), token), newToken.text(token));
+        requireOutput();
         return ExitCode.DONE;
     }
 
