@@ -102,9 +102,7 @@ public final class Gate {
                         this,
                         protocol,
                         caller,
-                        ADMINISTRATION.contains(method)
-                                ? administration.orElse(service)
-                                : service);
+                        ADMINISTRATION.contains(method) ? administration.orElse(service) : service);
     }
 
     /**
@@ -164,9 +162,7 @@ public final class Gate {
         if (denial.isEmpty() && caller.history().filter(isOtherHistory).isPresent()) {
             denial = Optional.of(new Denial(denied(OTHER_HISTORY), Refusal.Reason.LOGIN, ""));
         }
-        if (denial.isEmpty()
-                && ADMINISTRATION.contains(method)
-                && method != KvMethod.LOGIN) {
+        if (denial.isEmpty() && ADMINISTRATION.contains(method) && method != KvMethod.LOGIN) {
             denial =
                     guard.closedTo(CallerLookup.of(caller))
                             .map(closed -> KvFailure.answer(closed.detail()))

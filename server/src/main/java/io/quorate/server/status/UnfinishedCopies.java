@@ -70,7 +70,10 @@ public final class UnfinishedCopies implements NodeService, StatusPart {
         try {
             long version = store.version();
             if (readVersion < 0 || version < readVersion || mayHaveChangedBy(version)) {
-                copies = store.range(RECORDS).entries().stream().map(UnfinishedCopies::decode).toList();
+                copies =
+                        store.range(RECORDS).entries().stream()
+                                .map(UnfinishedCopies::decode)
+                                .toList();
             }
             readVersion = version;
         } catch (RuntimeException unreadable) {

@@ -30,8 +30,7 @@ class UnfinishedCopiesTest {
 
     private final ManualScheduler scheduler = new ManualScheduler(0);
     private final VersionedStore store =
-            new VersionedStore(
-                    counted(new FakeKvStore()), new KeptWindow(KEPT_VERSIONS, 1 << 20));
+            new VersionedStore(counted(new FakeKvStore()), new KeptWindow(KEPT_VERSIONS, 1 << 20));
     private final UnfinishedCopies copies =
             new UnfinishedCopies(store, scheduler, new Readers(Runnable::run));
 
