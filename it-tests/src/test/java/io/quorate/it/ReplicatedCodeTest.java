@@ -54,7 +54,7 @@ class ReplicatedCodeTest {
      */
     private static final Pattern EXEMPT =
             Pattern.compile(
-                    "io.quorate.kv.state.(RunFactory.ofQuery|HeldRanges\\.|Segment.<clinit>).*");
+                    "io.quorate.kv.state.(RunFactory.ofQuery|HeldRanges\\.|WindowSegment.<clinit>).*");
 
     private static JavaClasses replicated;
 

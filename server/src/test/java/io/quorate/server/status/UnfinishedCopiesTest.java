@@ -88,6 +88,7 @@ class UnfinishedCopiesTest {
         store.apply(List.of(new PositionedCommand(store.appliedPosition() + 1, command)));
     }
 
+    // The argument of read has this type.
     @SuppressWarnings("unchecked")
     private KvStore counted(KvStore plain) {
         return (KvStore)

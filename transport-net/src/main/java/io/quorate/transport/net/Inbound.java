@@ -34,12 +34,12 @@ public final class Inbound {
 
     private final LocalNode local;
     private final boolean secure;
-    private final GroupListeners listeners;
+    private final Listeners listeners;
     private final Function<NodeId, @Nullable Link> links;
     private final CallingNodes callers;
     private final Map<NodeId, String> refusals = new ConcurrentHashMap<>();
 
-    Inbound(LocalNode local, GroupListeners listeners, Function<NodeId, @Nullable Link> links) {
+    Inbound(LocalNode local, Listeners listeners, Function<NodeId, @Nullable Link> links) {
         this.local = local;
         this.secure = local.settings().tls().isPresent();
         this.listeners = listeners;

@@ -44,7 +44,7 @@ public final class NetTransport implements Transport {
     private final Network network;
     private final Optional<TlsReload> tls;
     private final HostPort address;
-    private final GroupListeners listeners = new GroupListeners();
+    private final Listeners listeners = new Listeners();
     private final Map<NodeId, Link> links = new ConcurrentSkipListMap<>();
 
     /** The addresses that the peers had when this transport was created. */

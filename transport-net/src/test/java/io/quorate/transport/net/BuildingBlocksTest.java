@@ -129,7 +129,7 @@ class BuildingBlocksTest {
         Inflow newer = why -> ended.add("newer");
         InboundLane lane = new InboundLane();
         lane.take(older);
-        GroupListeners listeners = new GroupListeners();
+        Listeners listeners = new Listeners();
         List<Envelope> arrived = new ArrayList<>();
         listeners.listen(
                 0,
@@ -147,7 +147,7 @@ class BuildingBlocksTest {
     }
 
     private static void deliver(
-            InboundLane lane, Inflow flow, GroupListeners listeners, Envelope... batch) {
+            InboundLane lane, Inflow flow, Listeners listeners, Envelope... batch) {
         lane.deliver(
                 flow,
                 isNewest ->
@@ -157,7 +157,7 @@ class BuildingBlocksTest {
 
     @Test
     void theRestOfABatchFindsNobodyOnceItsListenerIsGone() {
-        GroupListeners listeners = new GroupListeners();
+        Listeners listeners = new Listeners();
         List<Envelope> arrived = new ArrayList<>();
         List<Envelope> taken = new ArrayList<>();
         listeners.listen(
@@ -173,7 +173,7 @@ class BuildingBlocksTest {
 
     @Test
     void oneListenerThatMayBlockRequiresAWorker() {
-        GroupListeners listeners = new GroupListeners();
+        Listeners listeners = new Listeners();
         assertThat(listeners.arePrompt()).isTrue();
         listeners.listen(0, EnvelopeListener.prompt((channel, envelope) -> {}));
         assertThat(listeners.arePrompt()).isTrue();

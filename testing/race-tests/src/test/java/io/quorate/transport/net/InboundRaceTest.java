@@ -24,7 +24,7 @@ class InboundRaceTest {
     @RaceTest({
         @Planted(in = Listening.class, right = "notifyAll();", wrong = ""),
         @Planted(
-                in = GroupListeners.class,
+                in = Listeners.class,
                 right = "listening.awaitEnd(System.nanoTime() + FOREVER_NANOS);",
                 wrong = "")
     })
@@ -34,7 +34,7 @@ class InboundRaceTest {
 
     @RaceTest(
             @Planted(
-                    in = GroupListeners.class,
+                    in = Listeners.class,
                     right = "groups.values().forEach(Listening::end);",
                     wrong = ""))
     void noListenerIsCalledAfterTheClose() {
@@ -50,7 +50,7 @@ class InboundRaceTest {
         explore(
                 40,
                 () -> {
-                    GroupListeners listeners = new GroupListeners();
+                    Listeners listeners = new Listeners();
                     AtomicBoolean isRemoved = new AtomicBoolean();
                     listeners.listen(
                             0,
@@ -75,9 +75,8 @@ class InboundRaceTest {
                 });
     }
 
-    private static void deliverDuring(Consumer<GroupListeners> removal)
-            throws InterruptedException {
-        GroupListeners listeners = new GroupListeners();
+    private static void deliverDuring(Consumer<Listeners> removal) throws InterruptedException {
+        Listeners listeners = new Listeners();
         AtomicBoolean isRemoved = new AtomicBoolean();
         listeners.listen(0, (channel, envelope) -> check(!isRemoved.get(), "it listens"));
         concurrently(

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The listeners of all groups. */
-final class GroupListeners {
+final class Listeners {
 
     private static final long FOREVER_NANOS = Long.MAX_VALUE / 2;
 

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class GroupListenersTest {
+class ListenersTest {
 
     private static List<Envelope> batch(int... groups) {
-        return IntStream.of(groups).mapToObj(GroupListenersTest::envelope).toList();
+        return IntStream.of(groups).mapToObj(ListenersTest::envelope).toList();
     }
 
     private static Envelope envelope(int group) {
@@ -24,7 +24,7 @@ class GroupListenersTest {
 
     @Test
     void aListenerThatMayBlockSlowsOnlyTheBatchesOfItsGroup() {
-        GroupListeners listeners = new GroupListeners();
+        Listeners listeners = new Listeners();
         listeners.listen(0, EnvelopeListener.prompt((channel, envelope) -> {}));
         listeners.listen(1, (channel, envelope) -> {});
 
