@@ -130,7 +130,6 @@ class LauncherTest {
                                 + "<io.quorate.cli.Main><kv><put><a  *><><-h>");
     }
 
-    /** A real Java lists its options, and ends before it would look for a jar. */
     @ParameterizedTest
     @CsvSource({
         "kv, -XX:CompileThresholdScaling=5",
@@ -140,6 +139,27 @@ class LauncherTest {
         "sim, -XX:+UseSerialGC"
     })
     void javaReadsTheArgumentFilesInAFolderWithSpaces(String command, String option)
+            throws IOException, InterruptedException {
+        assertThat(optionsOfJava(command, "")).contains("-XX:ArchiveRelocationMode=0", option);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kv, -XX:+UseG1GC",
+        "serve, -XX:+UseParallelGC",
+        "bench, -XX:+UseG1GC",
+        "demo, -XX:+UseSerialGC",
+        "sim, -XX:+UseParallelGC"
+    })
+    void everyCommandStartsWithTheCollectorOfTheUser(String command, String collector)
+            throws IOException, InterruptedException {
+        assertThat(optionsOfJava(command, collector).split("\\s+"))
+                .filteredOn(option -> option.matches("-XX:\\+Use\\w+GC"))
+                .containsExactly(collector);
+    }
+
+    /** A real Java lists its options, and ends before it would look for a jar. */
+    private String optionsOfJava(String command, String javaOptions)
             throws IOException, InterruptedException {
         Path sources = Quorate.root().resolve("packaging/distribution/src");
         Path bin = Files.createDirectories(directory.resolve("my quorate/bin"));
@@ -155,9 +175,8 @@ class LauncherTest {
                         "JAVA_HOME",
                         System.getProperty("java.home"),
                         "QUORATE_JAVA_OPTS",
-                        "-XX:+PrintCommandLineFlags -version");
-        assertThat(run(List.of("sh", "my quorate/bin/quorate", command), environment))
-                .contains("-XX:ArchiveRelocationMode=0", option);
+                        javaOptions + " -XX:+PrintCommandLineFlags -version");
+        return run(List.of("sh", "my quorate/bin/quorate", command), environment);
     }
 
     @Test
@@ -263,8 +282,8 @@ class LauncherTest {
     @Test
     void aCollectorOfTheUserIsTheOnlyOne() throws IOException, InterruptedException {
         prepared("sh");
-        assertThat(launch("sh", "up", "-XX:+UseZGC")).doesNotContain("UseSerialGC", "g1.args");
-        assertThat(launch("sh", "up", "")).contains("UseSerialGC", "g1.args");
+        assertThat(launch("sh", "up", "-XX:+UseZGC")).doesNotContain("serial-gc.args", "g1.args");
+        assertThat(launch("sh", "up", "")).contains("serial-gc.args", "g1.args");
     }
 
     @Test
