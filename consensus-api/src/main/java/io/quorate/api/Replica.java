@@ -89,8 +89,8 @@ public final class Replica implements AutoCloseable {
      * SubmitLimits#timeout}.
      *
      * <p>The commands that one thread submits to this replica are applied in that order, once every
-     * member has been up with a release after 0.4.0. One that fails does not stop the later ones:
-     * it takes effect before them, or never.
+     * member has been up with 0.5.0 or later. One that fails does not stop the later ones: it takes
+     * effect before them, or never.
      *
      * <p>If commands keep arriving faster than they are applied, the excess fails with {@link
      * ConsensusError.Overloaded}.

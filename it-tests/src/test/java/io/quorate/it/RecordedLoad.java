@@ -21,12 +21,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.PushConsumerChainImpl;
+import redis.clients.jedis.args.ListDirection;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.RedisInputStream;
 
@@ -50,6 +52,10 @@ final class RecordedLoad {
             eval "for i = 1, 3000 do redis.call('hset', 'h', i, i) redis.call('zadd', 'z', i % 97, i) end" 0
             eval "for i = 1, 3000 do redis.call('rpush', 'l', i) redis.call('sadd', 's', 'm' .. i) end" 0
             eval "for i = 1, 1000 do redis.call('xadd', 'x', '*', 'n', i) end" 0
+            zadd z 50 single
+            sadd s single
+            hset h single 1
+            zrank z single
             zremrangebyscore z 20 60
             ltrim l 700 -900
             spop s 500
@@ -101,7 +107,12 @@ final class RecordedLoad {
 
     /** What needs the newest versions. */
     void runNewest() throws IOException {
-        blockedAndSubscribedClients();
+        serveBlocked(waiter -> waiter.blpop(0, "jobs"));
+        serveBlocked(
+                waiter ->
+                        waiter.blmove("jobs", "taken", ListDirection.LEFT, ListDirection.RIGHT, 0));
+        subscribedClients();
+        defragment();
         users();
         cluster.done("namespace", "create", "shop", "--engine=paxos", "--quota=1GiB");
         cluster.done("namespace", "update", "shop", "--quota=2GiB");
@@ -298,12 +309,13 @@ final class RecordedLoad {
         clients.forEach(CompletableFuture::join);
     }
 
-    private void blockedAndSubscribedClients() throws IOException {
+    /** Lets a client block on the list {@code jobs}, and then pushes an element. */
+    private void serveBlocked(Consumer<Jedis> pop) {
         try (Jedis waiter = cluster.redis(2);
                 Jedis other = cluster.redis(3)) {
             CompletableFuture<?> popped =
-                    CompletableFuture.supplyAsync(
-                            () -> waiter.blpop(0, "jobs"), task -> new Thread(task).start());
+                    CompletableFuture.runAsync(
+                            () -> pop.accept(waiter), task -> new Thread(task).start());
             await(
                     "a blocked client",
                     () -> {
@@ -313,7 +325,19 @@ final class RecordedLoad {
                     });
             other.rpush("jobs", "a", "b");
             popped.join();
+            other.del("jobs");
         }
+    }
+
+    private void defragment() throws IOException {
+        try (JsonClient etcd = new JsonClient(cluster.address(1, "etcd"), Optional.empty())) {
+            etcd.post("/v3/kv/put", put(new Random(0)));
+            etcd.post("/v3/kv/deleterange", "{'key':'AA==','range_end':'AA=='}");
+            assertThat(etcd.post("/v3/maintenance/defragment", "{}").status()).isEqualTo(200);
+        }
+    }
+
+    private void subscribedClients() throws IOException {
         redis(
                 1,
                 List.of(
@@ -348,6 +372,7 @@ final class RecordedLoad {
                         "eval \"return redis.call('incr', 'app:a')\" 0"));
         Path rootToken = folder.resolve("root.token");
         cluster.done("user", "add", "root", "--role=admin", "--save", rootToken);
+        redis(1, List.of("acl setuser confined on >secret ~* &* +@all -flushall"));
         cluster.done("user", "require-login", "on", "--token-file", rootToken);
         try (JsonClient etcd = new JsonClient(cluster.address(2, "etcd"), Optional.empty())) {
             String token =
