@@ -183,6 +183,11 @@ public final class TestNodes implements AutoCloseable {
         start(leader);
     }
 
+    /** The nodes that run. */
+    List<Integer> ids() {
+        return List.copyOf(running.keySet());
+    }
+
     Path file() {
         return file;
     }

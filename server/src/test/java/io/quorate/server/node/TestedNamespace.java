@@ -13,6 +13,7 @@ import io.quorate.server.replica.OpenNamespaces;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -44,6 +45,21 @@ public record TestedNamespace(String name) {
 
     KvReplica replica(TestNodes nodes, int node) {
         return new TestNamespaces(nodes).replica(node, name);
+    }
+
+    /**
+     * Waits until a node leads it, and returns that node. Each running node must have a replica.
+     */
+    int awaitLeader(TestNodes nodes) {
+        AtomicInteger leader = new AtomicInteger();
+        TestNodes.await(
+                () -> {
+                    nodes.ids().stream()
+                            .filter(node -> replica(nodes, node).engine().status().leading())
+                            .forEach(leader::set);
+                    return leader.get() != 0;
+                });
+        return leader.get();
     }
 
     /** Until a node runs its own replica, it relays reads to another. */

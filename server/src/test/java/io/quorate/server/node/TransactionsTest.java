@@ -21,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,10 +100,22 @@ class TransactionsTest {
     @ValueSource(strings = {"mock", "raft", "paxos"})
     void commandOfASessionIsDoneOnceAndConflictsAreKnownAfterTheLeaderIsGone(String engine)
             throws Exception {
+        retryAtAnotherLeader(new TestedNamespace("default"), engine);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void furtherNamespaceKeepsSessionsAndConflictsAfterItsLeaderIsGone(String engine)
+            throws Exception {
+        retryAtAnotherLeader(new TestedNamespace("shop"), engine);
+    }
+
+    private void retryAtAnotherLeader(TestedNamespace namespace, String engine) throws Exception {
         try (TestNodes nodes = TestNodes.replicated(directory, 3, "consensus.engine=" + engine)) {
-            TestNodes.await(() -> nodes.leader() != 0);
-            List<String> addresses = List.of(nodes.address(1), nodes.address(2), nodes.address(3));
-            try (KvClient client = client(addresses)) {
+            namespace.create(nodes, 3, engine);
+            try (KvClient client =
+                    namespace.client(nodes.address(1), nodes.address(2), nodes.address(3))) {
                 long session =
                         get(client.execute(new KvCommand.OpenSession(60_000), Optional.empty()));
                 Optional<SessionCall> mark = Optional.of(new SessionCall(session, 1, 0));
@@ -113,9 +126,10 @@ class TransactionsTest {
                 long done = get(client.execute(first, mark));
                 get(client.put("default", KEY, Bytes.utf8("second")));
 
-                int gone = nodes.leader();
+                int gone = namespace.awaitLeader(nodes);
                 nodes.stop(gone);
                 TestNodes.await(() -> nodes.leader() != 0);
+                namespace.awaitLeader(nodes);
 
                 assertThat(get(client.execute(first, mark))).isEqualTo(done);
                 assertThat(get(client.get("default", KEY, FRESH))).contains(Bytes.utf8("second"));
