@@ -10,19 +10,27 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Election;
 import io.quorate.api.NodeId;
+import io.quorate.api.SavedCounter;
 import io.quorate.api.Storage;
 import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.local.Folders;
 import io.quorate.process.UnusedPorts;
 import io.quorate.runtime.backup.BackupFile;
+import io.quorate.runtime.backup.BackupInfo;
+import io.quorate.runtime.backup.BackupWriter;
+import io.quorate.runtime.backup.StagedFile;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.restore.Backups;
 import io.quorate.runtime.storage.WalFolder;
 import io.quorate.runtime.storage.WalStorageProvider;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -30,7 +38,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,6 +101,26 @@ class BackupTest {
         stopAndLose(group);
         group.start(1, 2, 3);
         assertThat(group.commandsAt(1)).containsExactly("saved", "new");
+    }
+
+    /** A clock that is behind meets a backup whose positions are ahead of it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void aClockThatIsBehindAtARestoreRepeatsNoTokenOfTheSavedGroup(String engine) throws Exception {
+        long inTenYears = Instant.now().plus(Duration.ofDays(3_650)).toEpochMilli();
+        long saved = new SavedCounter(0, 0).resumeAt(inTenYears);
+        ReplicaGroup group = group("group", engine);
+        Backups.restore(
+                movedTo(backupOf("a"), saved, inTenYears),
+                group.folder(1),
+                group.folder(2),
+                group.folder(3));
+
+        group.start(1, 2, 3);
+
+        assertThat(join(group.at(2).submit("b"))).isEqualTo("2");
+        // The saved group may have gone on for long, at up to a position in each microsecond.
+        assertThat(tokenOf(group)).isGreaterThan(saved + TimeUnit.DAYS.toMicros(365));
     }
 
     @ParameterizedTest
@@ -356,6 +386,36 @@ class BackupTest {
         join(group.replica(1).admin().backup(file));
         group.stop(1);
         return file;
+    }
+
+    /** A copy of a backup, as if it was taken at another position and time. */
+    private Path movedTo(Path file, long position, long timeMillis) throws IOException {
+        BackupFile backup = BackupFile.open(file, done -> {});
+        BackupInfo old = backup.info();
+        BackupInfo moved =
+                new BackupInfo(
+                        old.cluster(),
+                        old.node(),
+                        old.engine(),
+                        position,
+                        old.size(),
+                        timeMillis,
+                        old.version(),
+                        true,
+                        old.group());
+        Path copy = directory.resolve("moved.backup");
+        try (InputStream in = backup.state(done -> {});
+                StagedFile staged = new StagedFile(copy)) {
+            byte[] state = in.readAllBytes();
+            // The state begins with the position of its snapshot.
+            ByteBuffer.wrap(state).putLong(position);
+            CRC32C crc = new CRC32C();
+            crc.update(state);
+            BackupWriter writer = new BackupWriter(staged, moved);
+            writer.write(state);
+            writer.finish((int) crc.getValue());
+        }
+        return copy;
     }
 
     private static String submit(ReplicaGroup group, String key, String command) {
