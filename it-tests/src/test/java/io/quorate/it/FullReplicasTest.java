@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.SubmitLimits;
 import java.io.IOException;
@@ -15,11 +16,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -74,6 +78,28 @@ class FullReplicasTest {
                     .map(String::strip)
                     .doesNotHaveDuplicates()
                     .containsSubsequence("a", "b", "c");
+        }
+    }
+
+    @Test
+    void aFullLeaderOfMultiPaxosHandsOverWhenItsBacklogIsAtItsLimit() throws Exception {
+        UnaryOperator<ReplicaBuilder> smallWindow =
+                builder -> options(builder).engine("paxos", Map.of("window_bytes_max", "100KiB"));
+        try (ReplicaGroup group = new ReplicaGroup(directory, "paxos", "inmemory", smallWindow)) {
+            group.start(1, 2, 3);
+            join(submit(group, 1, "a"));
+            int full = group.leader();
+            int other = full % 3 + 1;
+
+            Files.createFile(fullMark(group.folder(full)));
+            for (int i = 0; i < 20; i++) {
+                join(submit(group, other, "b" + i));
+            }
+            assertThat(group.replica(other).engine().status().leader())
+                    .isNotEqualTo(Optional.of(NodeId.of(full)));
+
+            Files.delete(fullMark(group.folder(full)));
+            assertThat(group.commandsAt(full)).hasSize(21);
         }
     }
 

@@ -29,6 +29,9 @@ final class Acceptor implements Records.Replay {
     /** Bounds the decided values that a leader sends again after a restart of all nodes. */
     private static final long CHECKPOINT_BYTES_MAX = 2 << 20;
 
+    /** After how many election timeouts without a sync a disk counts as stalled. */
+    private static final long STALL_TIMEOUTS = 4;
+
     private final PaxosConfig config;
     private final SlotTable slots;
     private long promised; // The highest ballot that this node has promised.
@@ -49,6 +52,9 @@ final class Acceptor implements Records.Replay {
     private final ArrayDeque<Unsynced> unsynced = new ArrayDeque<>();
 
     private long unsyncedBytes;
+
+    /** How long records have waited since the last sync. */
+    private long ticksWithoutSync;
 
     private record Unsynced(long lsn, int bytes) {}
 
@@ -184,11 +190,16 @@ final class Acceptor implements Records.Replay {
 
     // ---- promising and accepting ----
 
+    void onTick() {
+        ticksWithoutSync = unsynced.isEmpty() ? 0 : ticksWithoutSync + 1;
+    }
+
     void onDurable(long lsn) {
         check(lsn <= newestLsn, "durable before sent: record %d, newest is %d", lsn, newestLsn);
         durableLsn = Math.max(durableLsn, lsn);
         while (!unsynced.isEmpty() && unsynced.getFirst().lsn() <= durableLsn) {
             unsyncedBytes -= unsynced.removeFirst().bytes();
+            ticksWithoutSync = 0;
         }
     }
 
@@ -299,9 +310,14 @@ final class Acceptor implements Records.Replay {
         return unsyncedBytes > 4 * config.windowBytes();
     }
 
-    /** The backlog in bytes: undecided values or unsynced records, whichever is larger. */
-    long waitingBytes() {
-        return Math.max(slots.openBytes(), unsyncedBytes);
+    /** Whether a leader must propose no more, because of undecided values or unsynced records. */
+    boolean isBacklogged() {
+        return Math.max(slots.openBytes(), unsyncedBytes) >= 2 * config.windowBytes();
+    }
+
+    /** Whether there is a backlog, and the disk has stopped working it off. */
+    boolean isDiskStalled() {
+        return isBacklogged() && ticksWithoutSync >= STALL_TIMEOUTS * config.electionTicks();
     }
 
     /**

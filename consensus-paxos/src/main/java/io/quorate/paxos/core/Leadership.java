@@ -241,12 +241,11 @@ final class Leadership {
     }
 
     /** Assigns slots to waiting commands, within the limits on slots and bytes in flight. */
-    void assign(long waitingBytes, long now, Effects<PaxosMessage> effects) {
+    void assign(long now, Effects<PaxosMessage> effects) {
         while (!waiting.isEmpty()
                 && next == null
                 && nextSlot <= committed() + config.window()
-                && (flights.bytes() == 0 || flights.bytes() < config.windowBytes())
-                && waitingBytes < 2 * config.windowBytes()) {
+                && (flights.bytes() == 0 || flights.bytes() < config.windowBytes())) {
             Waiting oldest = waiting.removeFirst();
             effects.assign(oldest.id(), propose(Value.command(oldest.command()), now), ballot);
         }

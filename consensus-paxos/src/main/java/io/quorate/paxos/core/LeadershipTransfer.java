@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class LeadershipTransfer {
 
     /**
-     * @param id the ID of the request; null for an automatic transfer to a node with a higher
-     *     priority
+     * @param id the ID of the request; null for an automatic transfer
      */
     private record Running(@Nullable Long id, NodeId target, long deadline) {}
 
@@ -73,9 +72,7 @@ final class LeadershipTransfer {
         }
     }
 
-    /**
-     * Starts an automatic transfer to {@code target}, which has a higher priority than this node.
-     */
+    /** Starts a transfer that nobody has requested. */
     void begin(NodeId target) {
         check(running == null, "every request is answered: a transfer would be forgotten");
         running =

@@ -27,6 +27,7 @@ record NodeState(
     boolean mayLead() {
         return Priority.mayLead(config.priority())
                 && !learner.isApplyStalled()
+                && !acceptor.isDiskStalled()
                 && !learner.isJoining();
     }
 

@@ -150,6 +150,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
     @Override
     public void onTick(Effects<PaxosMessage> effects) {
         node.clock().advance();
+        acceptor.onTick();
         roles.onTick(catchUp.isInstalling(), effects);
         transfer.onTick(effects);
         catchUp.tick(effects);

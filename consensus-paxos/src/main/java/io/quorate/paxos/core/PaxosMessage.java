@@ -176,7 +176,7 @@ public sealed interface PaxosMessage {
      * @param decided the sender's decided position
      * @param promiseMillis how long from now the sender will not support another candidate; 0
      *     without a lease promise
-     * @param mayLead whether the sender's priority permits it to lead
+     * @param mayLead whether the sender would accept leadership now
      */
     record Accepted(
             long ballot,

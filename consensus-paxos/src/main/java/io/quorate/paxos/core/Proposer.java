@@ -158,11 +158,28 @@ final class Proposer {
             leadership.probe(now, heartbeat + node.clock().roundTripTicks(), effects);
             leadership.sendConfiguration(node.acceptor(), effects);
             transfer.resendLeadNow(leadership.ballot(), effects);
+            handOverIfDiskStalled(now);
         }
         if (isRemoved()) {
             leave(now, effects);
         } else if (!memberChange.isRunning()) {
             takeover.onTick(leadership, effects);
+        }
+    }
+
+    /**
+     * A leader whose disk has stalled can propose nothing more. If all its proposals are chosen,
+     * the other voters can decide without that disk, so one of them takes over.
+     */
+    private void handOverIfDiskStalled(long now) {
+        if (node.acceptor().isDiskStalled()
+                && leadership.isSettled()
+                && !leadership.isFenced()
+                && !transfer.isRunning()) {
+            leadership
+                    .peers()
+                    .successor(leadership.configuration(), now, node.contactTicks())
+                    .ifPresent(transfer::begin);
         }
     }
 
@@ -235,9 +252,8 @@ final class Proposer {
     }
 
     private void assign(Effects<PaxosMessage> effects) {
-        if (!transfer.isRunning()) {
-            long waitingBytes = node.acceptor().waitingBytes();
-            leadership.assign(waitingBytes, node.clock().now(), effects);
+        if (!transfer.isRunning() && !node.acceptor().isBacklogged()) {
+            leadership.assign(node.clock().now(), effects);
         }
     }
 
@@ -273,10 +289,12 @@ final class Proposer {
         leadership.flush(node.acceptor(), effects);
         leadership.countOwn(node.acceptor());
         learner.observeDecided(leadership.committed());
-        // A learner stays behind for as long as its state machine is stalled.
+        // A learner may stay behind for as long as its state machine or its disk is stalled.
         if (transfer.isRunning()
                 && leadership.isSettled()
-                && (!learner.isBehind() || learner.isApplyStalled())) {
+                && (!learner.isBehind()
+                        || learner.isApplyStalled()
+                        || node.acceptor().isDiskStalled())) {
             leadership.endLeases(effects);
             transfer.proposalsAreChosen(leadership, effects);
         }

@@ -1,0 +1,98 @@
+package io.quorate.paxos.core;
+
+import static io.quorate.paxos.core.Bench.N2;
+import static io.quorate.paxos.core.Bench.N3;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.NodeId;
+import io.quorate.paxos.core.PaxosMessage.Accept;
+import io.quorate.paxos.core.PaxosMessage.Accepted;
+import io.quorate.paxos.core.PaxosMessage.LeadNow;
+import io.quorate.paxos.core.PaxosMessage.Range;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A leader whose disk syncs nothing, while its peers' disks work. */
+class PaxosStalledDiskTest {
+
+    private static final int ELECTION_TICKS = 10;
+
+    /** Three of these exceed the backlog of twice the window. */
+    private static final String LARGE = "x".repeat(7_000);
+
+    private final Bench bench = Bench.of(3);
+    private final long ballot = bench.lead();
+
+    /** The last slot that was proposed; the first is the barrier. */
+    private long slot = 1;
+
+    private void decideWithoutOwnDisk(int commands) {
+        bench.sync();
+        confirm(N2, N3);
+        for (int i = 0; i < commands; i++) {
+            bench.propose(++slot, LARGE);
+            confirm(N2, N3);
+        }
+    }
+
+    private void confirm(NodeId... peers) {
+        long decided = bench.core.learner().decided();
+        long seq =
+                bench.sent.stream()
+                        .mapToLong(
+                                sent -> sent.message() instanceof Accept accept ? accept.seq() : 0)
+                        .max()
+                        .orElse(0);
+        for (NodeId peer : peers) {
+            bench.receive(peer, new Accepted(ballot, seq, List.of(new Range(slot, slot)), decided));
+        }
+        if (bench.core.learner().decided() > decided) {
+            bench.applied(bench.core.learner().decided());
+        }
+    }
+
+    private List<LeadNow> handOversWithin(int timeouts, NodeId... peers) {
+        for (int i = 0; i < timeouts * ELECTION_TICKS; i++) {
+            bench.tick(1);
+            confirm(peers);
+        }
+        return bench.take(LeadNow.class);
+    }
+
+    @Test
+    void itHandsOverOnceItCanProposeNoMore() {
+        decideWithoutOwnDisk(3);
+        bench.propose(99, "waits");
+        assertThat(bench.assigned).containsOnlyKeys(2L, 3L, 4L);
+
+        assertThat(handOversWithin(3, N2, N3)).as("for a short stall").isEmpty();
+        assertThat(handOversWithin(2, N2, N3)).contains(new LeadNow(ballot, false));
+    }
+
+    @Test
+    void itAcceptsLeadershipOnlyOnceItsDiskWorks() {
+        decideWithoutOwnDisk(3);
+        handOversWithin(5, N2, N3);
+        long successor = Ballot.after(ballot, N2);
+        bench.receive(N2, new Accept(successor, 1, slot, slot, List.of()));
+
+        bench.receive(N2, new LeadNow(successor, false));
+        assertThat(bench.core.acceptor().promised()).isEqualTo(successor);
+        bench.sync().receive(N2, new LeadNow(successor, false));
+        assertThat(bench.core.acceptor().promised()).isGreaterThan(successor);
+    }
+
+    @Test
+    void itStaysWhileItCanPropose() {
+        decideWithoutOwnDisk(2);
+        assertThat(handOversWithin(10, N2, N3)).isEmpty();
+    }
+
+    @Test
+    void itStaysIfTheOthersCannotDecideWithoutIt() {
+        decideWithoutOwnDisk(2);
+        bench.propose(++slot, LARGE);
+        assertThat(handOversWithin(10, N2)).isEmpty();
+        assertThat(bench.core.leadership()).isPresent();
+    }
+}
