@@ -137,6 +137,8 @@ final class LeadershipTransfer {
             effects.complete(id);
         } else if (id != null) {
             effects.giveUp(id, new ConsensusError.LeadershipLost(why));
+        } else if (node.acceptor().isDiskStalled()) {
+            pause.onGivenAway(node.clock().now());
         }
         running = null;
     }

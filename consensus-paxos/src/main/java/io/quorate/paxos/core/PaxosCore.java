@@ -220,6 +220,10 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
 
     @Override
     public void onDurable(long lsn, Effects<PaxosMessage> effects) {
+        if (acceptor.isDiskStalled()) {
+            // The timer may have backed off for minutes while this node could not lead.
+            timer.restart();
+        }
         acceptor.onDurable(lsn);
         roles.leadIfPrepared(effects);
         learner.advance(effects);

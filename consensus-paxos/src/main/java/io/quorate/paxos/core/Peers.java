@@ -110,6 +110,12 @@ final class Peers {
         return mask(configuration, true, peer -> now - peer.lastContact <= ticks);
     }
 
+    /** Whether the peers that replied within the last {@code ticks} can elect without this node. */
+    boolean canElect(Configuration configuration, long now, long ticks) {
+        long inContact = mask(configuration, false, peer -> now - peer.lastContact <= ticks);
+        return configuration.quorums().canPrepare(inContact);
+    }
+
     void onAlive(NodeId peer, long now) {
         Progress progress = peers.get(peer);
         if (progress != null) {

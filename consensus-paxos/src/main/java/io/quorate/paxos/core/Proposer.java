@@ -168,18 +168,18 @@ final class Proposer {
     }
 
     /**
-     * A leader whose disk has stalled can propose nothing more. If all its proposals are chosen,
-     * the other voters can decide without that disk, so one of them takes over.
+     * A leader whose disk has stalled can propose nothing more, so it hands over if the other
+     * voters can decide and elect without that disk. Otherwise it stays, and still serves reads.
      */
     private void handOverIfDiskStalled(long now) {
+        Peers peers = leadership.peers();
+        Configuration configuration = leadership.configuration();
         if (node.acceptor().isDiskStalled()
                 && leadership.isSettled()
+                && peers.canElect(configuration, now, node.contactTicks())
                 && !leadership.isFenced()
                 && !transfer.isRunning()) {
-            leadership
-                    .peers()
-                    .successor(leadership.configuration(), now, node.contactTicks())
-                    .ifPresent(transfer::begin);
+            peers.successor(configuration, now, node.contactTicks()).ifPresent(transfer::begin);
         }
     }
 

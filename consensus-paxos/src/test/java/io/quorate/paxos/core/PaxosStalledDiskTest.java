@@ -2,12 +2,14 @@ package io.quorate.paxos.core;
 
 import static io.quorate.paxos.core.Bench.N2;
 import static io.quorate.paxos.core.Bench.N3;
+import static io.quorate.paxos.core.Bench.N4;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
 import io.quorate.paxos.core.PaxosMessage.Accept;
 import io.quorate.paxos.core.PaxosMessage.Accepted;
 import io.quorate.paxos.core.PaxosMessage.LeadNow;
+import io.quorate.paxos.core.PaxosMessage.Probe;
 import io.quorate.paxos.core.PaxosMessage.Range;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,13 +22,14 @@ class PaxosStalledDiskTest {
     /** Three of these exceed the backlog of twice the window. */
     private static final String LARGE = "x".repeat(7_000);
 
-    private final Bench bench = Bench.of(3);
-    private final long ballot = bench.lead();
+    private Bench bench = Bench.of(3);
+    private long ballot;
 
     /** The last slot that was proposed; the first is the barrier. */
     private long slot = 1;
 
     private void decideWithoutOwnDisk(int commands) {
+        ballot = bench.lead();
         bench.sync();
         confirm(N2, N3);
         for (int i = 0; i < commands; i++) {
@@ -80,6 +83,24 @@ class PaxosStalledDiskTest {
         assertThat(bench.core.acceptor().promised()).isEqualTo(successor);
         bench.sync().receive(N2, new LeadNow(successor, false));
         assertThat(bench.core.acceptor().promised()).isGreaterThan(successor);
+    }
+
+    @Test
+    void itCampaignsSoonAfterALongStall() {
+        decideWithoutOwnDisk(3);
+        bench.tick(5 * ELECTION_TICKS).take();
+        assertThat(bench.core.leadership()).as("without replies").isEmpty();
+        assertThat(bench.tick(100 * ELECTION_TICKS).take(Probe.class)).isEmpty();
+
+        assertThat(bench.sync().tick(3 * ELECTION_TICKS).take(Probe.class)).isNotEmpty();
+    }
+
+    @Test
+    void itStaysUntilTheOthersCanElectWithoutIt() {
+        bench = Bench.of(4);
+        decideWithoutOwnDisk(3);
+        assertThat(handOversWithin(10, N2, N3)).isEmpty();
+        assertThat(handOversWithin(1, N2, N3, N4)).isNotEmpty();
     }
 
     @Test

@@ -49,6 +49,6 @@ public final class Priority {
         return new ConsensusError.Invalid(
                 "node "
                         + node
-                        + " has priority 0, it never leads, or its state machine hangs; choose another node, or remove that cause");
+                        + " has priority 0, it never leads, its disk has stalled, or its state machine hangs; choose another node, or remove that cause");
     }
 }
