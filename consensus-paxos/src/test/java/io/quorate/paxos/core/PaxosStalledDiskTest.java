@@ -9,6 +9,8 @@ import io.quorate.api.NodeId;
 import io.quorate.paxos.core.PaxosMessage.Accept;
 import io.quorate.paxos.core.PaxosMessage.Accepted;
 import io.quorate.paxos.core.PaxosMessage.LeadNow;
+import io.quorate.paxos.core.PaxosMessage.PriorityQuery;
+import io.quorate.paxos.core.PaxosMessage.PriorityReply;
 import io.quorate.paxos.core.PaxosMessage.Probe;
 import io.quorate.paxos.core.PaxosMessage.Range;
 import java.util.List;
@@ -18,12 +20,15 @@ import org.junit.jupiter.api.Test;
 class PaxosStalledDiskTest {
 
     private static final int ELECTION_TICKS = 10;
+    private static final int PAUSE_TIMEOUTS = 600;
 
     /** Three of these exceed the backlog of twice the window. */
     private static final String LARGE = "x".repeat(7_000);
 
     private Bench bench = Bench.of(3);
     private long ballot;
+    private long heartbeats;
+    private boolean applies = true;
 
     /** The last slot that was proposed; the first is the barrier. */
     private long slot = 1;
@@ -49,7 +54,7 @@ class PaxosStalledDiskTest {
         for (NodeId peer : peers) {
             bench.receive(peer, new Accepted(ballot, seq, List.of(new Range(slot, slot)), decided));
         }
-        if (bench.core.learner().decided() > decided) {
+        if (applies && bench.core.learner().decided() > decided) {
             bench.applied(bench.core.learner().decided());
         }
     }
@@ -60,6 +65,10 @@ class PaxosStalledDiskTest {
             confirm(peers);
         }
         return bench.take(LeadNow.class);
+    }
+
+    private Bench heartbeatOf(long successor) {
+        return bench.receive(N2, new Accept(successor, ++heartbeats, slot, slot, List.of()));
     }
 
     @Test
@@ -73,11 +82,38 @@ class PaxosStalledDiskTest {
     }
 
     @Test
+    void itHandsOverWhileItsLearnerIsBehind() {
+        applies = false;
+        decideWithoutOwnDisk(3);
+        assertThat(bench.core.learner().isBehind()).isTrue();
+
+        assertThat(handOversWithin(5, N2, N3)).contains(new LeadNow(ballot, false));
+    }
+
+    @Test
+    void itPausesBeforeItsPriorityClaimsLeadershipBack() {
+        decideWithoutOwnDisk(3);
+        handOversWithin(5, N2, N3);
+        long successor = Ballot.after(ballot, N2);
+        heartbeatOf(successor).sync();
+
+        assertThat(claimsAfter(1, successor)).isEmpty();
+        assertThat(claimsAfter(PAUSE_TIMEOUTS, successor)).isNotEmpty();
+    }
+
+    private List<PriorityReply> claimsAfter(int timeouts, long successor) {
+        for (int i = 0; i < timeouts * ELECTION_TICKS; i++) {
+            heartbeatOf(successor).tick(1);
+        }
+        return bench.receive(N2, new PriorityQuery(successor, 1)).take(PriorityReply.class);
+    }
+
+    @Test
     void itAcceptsLeadershipOnlyOnceItsDiskWorks() {
         decideWithoutOwnDisk(3);
         handOversWithin(5, N2, N3);
         long successor = Ballot.after(ballot, N2);
-        bench.receive(N2, new Accept(successor, 1, slot, slot, List.of()));
+        heartbeatOf(successor);
 
         bench.receive(N2, new LeadNow(successor, false));
         assertThat(bench.core.acceptor().promised()).isEqualTo(successor);
