@@ -8,7 +8,6 @@ import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.replica.KvReplica;
 import io.quorate.server.replica.OpenNamespaces;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -31,15 +30,8 @@ public final class TestNamespaces {
         if (namespace.equals(NamespaceRouter.DEFAULT)) {
             return part(node, KvReplica.class);
         }
-        // Keep what the poll saw: a failed replica may be closed before a second look.
         OpenNamespaces open = part(node, OpenNamespaces.class);
-        AtomicReference<KvReplica> seen = new AtomicReference<>();
-        TestNodes.await(
-                () -> {
-                    open.get(namespace).ifPresent(seen::set);
-                    return seen.get() != null;
-                });
-        return seen.get();
+        return TestNodes.awaitPresent(() -> open.get(namespace));
     }
 
     public boolean runs(int node, String namespace) {

@@ -16,9 +16,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Nodes in this process, each as a server would start it. */
 public final class TestNodes implements AutoCloseable {
@@ -256,11 +258,19 @@ public final class TestNodes implements AutoCloseable {
 
     /** Waits for a condition, and fails if it does not come. */
     public static void await(BooleanSupplier condition) {
+        awaitPresent(() -> Optional.of(condition.getAsBoolean()).filter(isMet -> isMet));
+    }
+
+    /** Returns the first value that a poll sees; a second look might no longer find it. */
+    static <T> T awaitPresent(Supplier<Optional<T>> poll) {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
+        Optional<T> seen = poll.get();
+        while (seen.isEmpty()) {
             assertThat(System.nanoTime()).as("waited in vain").isLessThan(deadline);
             pause();
+            seen = poll.get();
         }
+        return seen.get();
     }
 
     private static void pause() {

@@ -13,7 +13,6 @@ import io.quorate.server.replica.OpenNamespaces;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -51,15 +50,11 @@ public record TestedNamespace(String name) {
      * Waits until a node leads it, and returns that node. Each running node must have a replica.
      */
     int awaitLeader(TestNodes nodes) {
-        AtomicInteger leader = new AtomicInteger();
-        TestNodes.await(
-                () -> {
-                    nodes.ids().stream()
-                            .filter(node -> replica(nodes, node).engine().status().leading())
-                            .forEach(leader::set);
-                    return leader.get() != 0;
-                });
-        return leader.get();
+        return TestNodes.awaitPresent(
+                () ->
+                        nodes.ids().stream()
+                                .filter(node -> replica(nodes, node).engine().status().leading())
+                                .findFirst());
     }
 
     /** Until a node runs its own replica, it relays reads to another. */

@@ -12,7 +12,6 @@ import io.quorate.server.disk.DiskMonitor;
 import io.quorate.server.lifecycle.Container;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.repair.NodeRepair;
-import io.quorate.server.replica.KvReplica;
 import io.quorate.server.replica.OpenNamespaces;
 import io.quorate.server.thread.Scheduler;
 import io.quorate.server.thread.ThreadScheduler;
@@ -21,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,13 +100,7 @@ class WrongClockTest {
 
     private static ConsensusEngine engineOfShop(Container node) {
         OpenNamespaces open = node.beans().getBean(OpenNamespaces.class);
-        AtomicReference<ConsensusEngine> seen = new AtomicReference<>();
-        TestNodes.await(
-                () -> {
-                    open.get(SHOP.name()).map(KvReplica::engine).ifPresent(seen::set);
-                    return seen.get() != null;
-                });
-        return seen.get();
+        return TestNodes.awaitPresent(() -> open.get(SHOP.name())).engine();
     }
 
     /** As {@link Node#start}, which always takes the machine's clock. */
