@@ -32,6 +32,10 @@ public final class OverloadDetector {
 
     private static final long CALM_NANOS = TimeUnit.MILLISECONDS.toNanos(1_800);
     private static final long DRAINED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** A queue must also stay empty for the time of this many calls: a shorter lull is chance. */
+    private static final int DRAINED_CALLS = 16;
+
     private static final double OVERLOADED_SECONDS_OF_WORK = 0.2;
     private static final int OVERLOADED_LENGTH_MIN = 2;
 
@@ -58,6 +62,9 @@ public final class OverloadDetector {
     private int lengthMax;
     private long refusedNanos;
 
+    /** How long the queue must be empty for the overload to end. */
+    private long drainedNanosMin;
+
     /**
      * @param timeout that of the calls, from their arrival
      */
@@ -77,8 +84,8 @@ public final class OverloadDetector {
         long now = nanoTime.getAsLong();
         isOverloaded =
                 now - refusedNanos < CALM_NANOS
-                        && !(isDrained && now - drainedNanos >= DRAINED_NANOS);
-        refusedNanos = now;
+                        && !(isDrained && now - drainedNanos >= drainedNanosMin);
+        recordRefusal(now);
         isDrained = false;
         return !isOverloaded;
     }
@@ -109,9 +116,15 @@ public final class OverloadDetector {
             return 0;
         }
         isOverloaded = true;
-        refusedNanos = nowNanos;
+        recordRefusal(nowNanos);
         forgetGrowth(0);
         return length - lengthMax;
+    }
+
+    private void recordRefusal(long nowNanos) {
+        refusedNanos = nowNanos;
+        double callNanos = TimeUnit.SECONDS.toNanos(1) / perSecond.get(nowNanos);
+        drainedNanosMin = Math.max(DRAINED_NANOS, (long) (DRAINED_CALLS * callNanos));
     }
 
     private void recordTimes(int length, long nowNanos) {

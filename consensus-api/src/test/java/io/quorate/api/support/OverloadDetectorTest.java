@@ -9,13 +9,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A queue before a server that takes ten calls in each step of 10 ms. */
+/** A queue before a server that by default takes ten calls in each step of 10 ms. */
 class OverloadDetectorTest {
 
     private long now;
     private final OverloadDetector detector =
             new OverloadDetector(Duration.ofSeconds(10), () -> now);
     private final Deque<Long> queue = new ArrayDeque<>();
+    private int stepMillis = 10;
     private int capacity = 10;
     private int served;
     private int refused;
@@ -31,8 +32,8 @@ class OverloadDetectorTest {
     }
 
     private void run(int seconds, int callsPerStep) {
-        for (int step = 0; step < 100 * seconds; step++) {
-            now += 10_000_000;
+        for (int step = 0; step < 1_000 * seconds / stepMillis; step++) {
+            now += stepMillis * 1_000_000L;
             arrive(callsPerStep);
             int count = Math.min(capacity, queue.size());
             for (int i = 0; i < count; i++) {
@@ -89,6 +90,21 @@ class OverloadDetectorTest {
         }
 
         assertThat(refused).isZero();
+    }
+
+    @Test
+    void aLullOfFewCallsDoesNotEndTheOverloadOfASlowServer() {
+        stepMillis = 100;
+        capacity = 1;
+        run(10, 2);
+        run(1, 0);
+
+        arrive(10);
+        assertThat(queue).hasSize(2);
+
+        run(2, 0);
+        arrive(10);
+        assertThat(queue).hasSize(10);
     }
 
     @Test
