@@ -98,6 +98,14 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- It must be built before the tests build the examples, which import it. -->
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-bom</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- It must be built before SpringIT builds the bank on it. -->
       <groupId>io.quorate</groupId>
       <artifactId>quorate-spring-boot-starter</artifactId>
