@@ -33,8 +33,8 @@ public final class OverloadDetector {
     private static final long CALM_NANOS = TimeUnit.MILLISECONDS.toNanos(1_800);
     private static final long DRAINED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** A queue must also stay empty for the time of this many calls: a shorter lull is chance. */
-    private static final int DRAINED_CALLS = 16;
+    /** A lull that lasts for less than this many calls is chance, unless it recurs. */
+    private static final int CHANCE_CALLS = 16;
 
     private static final double OVERLOADED_SECONDS_OF_WORK = 0.2;
     private static final int OVERLOADED_LENGTH_MIN = 2;
@@ -62,8 +62,11 @@ public final class OverloadDetector {
     private int lengthMax;
     private long refusedNanos;
 
-    /** How long the queue must be empty for the overload to end. */
-    private long drainedNanosMin;
+    /** The time of {@link #CHANCE_CALLS} at the last refusal. */
+    private long chanceNanos;
+
+    /** When the queue last filled again after a lull. */
+    private long lullNanos;
 
     /**
      * @param timeout that of the calls, from their arrival
@@ -74,6 +77,7 @@ public final class OverloadDetector {
         this.steppedNanos = nanoTime.getAsLong();
         this.succeededNanos = steppedNanos;
         this.resumedNanos = steppedNanos;
+        this.lullNanos = steppedNanos;
     }
 
     /** Whether a new call may join a queue of this length. */
@@ -82,9 +86,12 @@ public final class OverloadDetector {
             return true;
         }
         long now = nanoTime.getAsLong();
-        isOverloaded =
-                now - refusedNanos < CALM_NANOS
-                        && !(isDrained && now - drainedNanos >= drainedNanosMin);
+        isOverloaded = now - refusedNanos < CALM_NANOS;
+        if (isDrained && now - drainedNanos >= DRAINED_NANOS) {
+            boolean isChance = now - drainedNanos < chanceNanos && now - lullNanos >= CALM_NANOS;
+            isOverloaded &= isChance;
+            lullNanos = now;
+        }
         recordRefusal(now);
         isDrained = false;
         return !isOverloaded;
@@ -123,8 +130,7 @@ public final class OverloadDetector {
 
     private void recordRefusal(long nowNanos) {
         refusedNanos = nowNanos;
-        double callNanos = TimeUnit.SECONDS.toNanos(1) / perSecond.get(nowNanos);
-        drainedNanosMin = Math.max(DRAINED_NANOS, (long) (DRAINED_CALLS * callNanos));
+        chanceNanos = (long) (TimeUnit.SECONDS.toNanos(CHANCE_CALLS) / perSecond.get(nowNanos));
     }
 
     private void recordTimes(int length, long nowNanos) {

@@ -93,7 +93,7 @@ class OverloadDetectorTest {
     }
 
     @Test
-    void aLullOfFewCallsDoesNotEndTheOverloadOfASlowServer() {
+    void onlyARecurringLullEndsTheOverloadOfASlowServer() {
         stepMillis = 100;
         capacity = 1;
         run(10, 2);
@@ -102,7 +102,7 @@ class OverloadDetectorTest {
         arrive(10);
         assertThat(queue).hasSize(2);
 
-        run(2, 0);
+        run(1, 0);
         arrive(10);
         assertThat(queue).hasSize(10);
     }
