@@ -48,6 +48,7 @@ final class ApplyPipeline {
     private long queuedBytes;
     private long decided;
     private long handedOver;
+    private long handedOverNanos;
     private long applied;
     private boolean busy;
 
@@ -156,6 +157,7 @@ final class ApplyPipeline {
         busy = true;
         handedOver = batch.upTo();
         long queuedNanos = lanes.nanoTime();
+        handedOverNanos = queuedNanos;
         lanes.applyBatch(batch.items().size(), beganNanos -> apply(batch, queuedNanos, beganNanos));
     }
 
@@ -188,7 +190,7 @@ final class ApplyPipeline {
                 upTo,
                 handedOver);
         busy = false;
-
+        pace.onBatch(upTo - applied, lanes.nanoTime() - handedOverNanos);
         boolean hasAdvanced = upTo > applied;
         applied = Math.max(applied, upTo);
         return hasAdvanced;

@@ -7,8 +7,11 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.runtime.Input;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A follower applies decisions in few batches, and keeps nobody waiting. */
 final class ApplyPaceTest {
@@ -48,20 +51,42 @@ final class ApplyPaceTest {
     void decisionsInQuickSuccessionShareABatchAtTheEndOfTheGap() {
         start(false);
         decide("a", 4);
-        rig.lanes.pass(ApplyPace.GAP_NANOS - 1);
+        rig.lanes.pass(ApplyPace.GAP_NANOS_MIN - 1);
         assertThat(rig.journal.batchSizes).containsExactly(1);
         rig.lanes.pass(1);
         assertThat(rig.journal.batchSizes).containsExactly(1, 3);
         decide("b", 2);
-        rig.lanes.pass(ApplyPace.GAP_NANOS);
+        rig.lanes.pass(ApplyPace.GAP_NANOS_MIN);
         assertThat(rig.journal.batchSizes).containsExactly(1, 3, 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"16, 1, 5", "16, 2, 10", "16, 4, 20", "16, 15, 20", "15, 4, 5"})
+    void theGapFollowsTheTimeOfALargeBatch(int decisions, long batchMillis, long gapMillis) {
+        start(false);
+        decide("a", 1 + decisions);
+        long commandNanos = TimeUnit.MILLISECONDS.toNanos(batchMillis) / decisions;
+        rig.journal.beforeCommand = () -> rig.lanes.skip(commandNanos);
+        rig.lanes.pass(ApplyPace.GAP_NANOS_MIN);
+        rig.journal.beforeCommand = () -> {};
+        rig.lanes.pass(2 * ApplyPace.GAP_NANOS_MAX);
+
+        decide("b", 3);
+        rig.lanes.pass(TimeUnit.MILLISECONDS.toNanos(gapMillis) - 1);
+        assertThat(rig.journal.batchSizes).containsExactly(1, decisions, 1);
+        rig.lanes.pass(1);
+        assertThat(rig.journal.batchSizes).containsExactly(1, decisions, 1, 2);
+
+        decide("c", 1);
+        rig.lanes.pass(ApplyPace.GAP_NANOS_MIN);
+        assertThat(rig.journal.batchSizes).as("after a small batch").endsWith(2, 1);
     }
 
     @Test
     void aDecisionAfterAPauseIsAppliedAtOnce() {
         start(false);
         decide("a", 1);
-        rig.lanes.pass(ApplyPace.GAP_NANOS);
+        rig.lanes.pass(ApplyPace.GAP_NANOS_MIN);
         decide("b", 1);
         assertThat(rig.journal.content).isEqualTo("a;b;");
     }
