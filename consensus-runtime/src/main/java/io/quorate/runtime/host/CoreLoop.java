@@ -45,7 +45,7 @@ final class CoreLoop<M> implements Loop<M> {
      * The largest message or command that the delivering thread processes itself. Larger ones are
      * handed to the loop lane's thread, so that they do not hold up network I/O.
      */
-    private static final int SMALL_BYTES = 16 << 10;
+    private static final int SMALL_BYTES = 64 << 10;
 
     private static final int HOSTED_TIMERS_PER_ELECTION = 12;
 

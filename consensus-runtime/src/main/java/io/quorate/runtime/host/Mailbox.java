@@ -25,13 +25,13 @@ final class Mailbox<T> {
      * If a {@link Burst} adds more items than this, the loop lane's thread starts to process them
      * without waiting for the end of the burst.
      */
-    private static final int POSTPONED_MAX = 128;
+    private static final int POSTPONED_MAX = 256;
 
     /**
      * If the first item has waited this long for the end of a {@link Burst}, adding the next item
      * wakes the loop lane.
      */
-    private static final long POSTPONED_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long POSTPONED_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(2);
 
     /** How long {@link #close} waits for a running batch. */
     private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(10);

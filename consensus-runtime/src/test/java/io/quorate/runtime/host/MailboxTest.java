@@ -60,7 +60,7 @@ class MailboxTest {
         mailbox.open();
         Burst.run(
                 () -> {
-                    IntStream.range(0, 200).forEach(mailbox::put);
+                    IntStream.range(0, 300).forEach(mailbox::put);
                     await(begun);
                 });
     }
@@ -72,8 +72,8 @@ class MailboxTest {
         mailbox.open();
         Burst.run(
                 () -> {
-                    mailbox.put(1, 100);
-                    mailbox.put(2, 100);
+                    mailbox.put(1, 150);
+                    mailbox.put(2, 150);
                     await(begun);
                 });
     }
@@ -100,7 +100,7 @@ class MailboxTest {
         Burst.run(
                 () -> {
                     mailbox.put(1);
-                    now.addAndGet(TimeUnit.MILLISECONDS.toNanos(2));
+                    now.addAndGet(TimeUnit.MILLISECONDS.toNanos(3));
                     other.start();
                     await(begun);
                 });

@@ -27,7 +27,7 @@ public final class Callbacks {
     private static final long BLOCKED_AFTER_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
     /** Deferred work runs after at most this many consecutive tasks. */
-    private static final int CONSECUTIVE_TASKS_MAX = 64;
+    private static final int CONSECUTIVE_TASKS_MAX = 128;
 
     private static final ExecutorService THREADS =
             Executors.newCachedThreadPool(CallbackThread::new);

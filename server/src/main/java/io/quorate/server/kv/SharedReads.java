@@ -34,7 +34,7 @@ final class SharedReads {
      * The most replies that are sent in one {@link Burst}. The limit bounds their memory, since
      * each reply can be as large as a stored value.
      */
-    private static final int BURST_MAX = 16;
+    private static final int BURST_MAX = 32;
 
     private final Supplier<CompletionStage<ReadResult>> engine;
     private final Executor readers;
