@@ -6,6 +6,7 @@ import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvCursor;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvView;
+import io.quorate.kv.RangeQuery;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -75,13 +76,14 @@ final class StateRecords {
     }
 
     static void forEach(KvView view, Bytes prefix, Visitor visitor) {
-        KvCursor cursor = view.cursor(Layout.FAMILY);
-        for (cursor.seek(prefix);
-                cursor.isValid() && cursor.key().startsWith(prefix);
-                cursor.next()) {
-            Bytes key = cursor.key();
-            visitor.record(key.slice(prefix.size(), key.size()), cursor.value());
-        }
+        scan(
+                view,
+                new KeyRange(Layout.FAMILY, prefix, RangeQuery.afterPrefix(prefix)),
+                false,
+                (key, value) -> {
+                    visitor.record(key.slice(prefix.size(), key.size()), value);
+                    return true;
+                });
     }
 
     /** Visits the entries of a range, until the visitor returns false. */
