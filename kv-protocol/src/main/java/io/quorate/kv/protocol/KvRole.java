@@ -8,29 +8,31 @@ import io.quorate.admin.wire.Role;
  */
 public enum KvRole {
     /** May read data and the status of nodes. */
-    READ,
+    READ(Role.READ),
     /** May write data. */
-    WRITE,
+    WRITE(Role.WRITE),
     /**
      * May act as a node of the same cluster: forward calls, and fetch digests and complete states.
      */
-    NODE,
+    NODE(Role.NODE),
     /** May make administrative calls. */
-    ADMIN,
+    ADMIN(Role.ADMIN),
     /** May read the status and the metrics of nodes, and no data. */
-    MONITOR;
+    MONITOR(Role.MONITOR);
+
+    private final Role role;
+
+    KvRole(Role role) {
+        this.role = role;
+    }
 
     /** Whether a caller with this role may make calls that need {@code needed}. */
     public boolean includes(KvRole needed) {
-        return role().includes(needed.role());
+        return role.includes(needed.role);
     }
 
     /** The role's name in configuration files, such as {@code read}. */
     public String word() {
-        return role().word();
-    }
-
-    private Role role() {
-        return Role.valueOf(name());
+        return role.word();
     }
 }
