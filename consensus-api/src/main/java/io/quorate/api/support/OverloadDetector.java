@@ -86,15 +86,23 @@ public final class OverloadDetector {
             return true;
         }
         long now = nanoTime.getAsLong();
-        isOverloaded = now - refusedNanos < CALM_NANOS;
-        if (isDrained && now - drainedNanos >= DRAINED_NANOS) {
-            boolean isChance = now - drainedNanos < chanceNanos && now - lullNanos >= CALM_NANOS;
-            isOverloaded &= isChance;
-            lullNanos = now;
-        }
+        isOverloaded = !endsWithLull(now) && now - refusedNanos < CALM_NANOS;
         recordRefusal(now);
         isDrained = false;
         return !isOverloaded;
+    }
+
+    /**
+     * Records the lull before the queue filled, if any, and returns whether it ends the overload.
+     */
+    private boolean endsWithLull(long nowNanos) {
+        long lastedNanos = nowNanos - drainedNanos;
+        if (!isDrained || lastedNanos < DRAINED_NANOS) {
+            return false;
+        }
+        boolean recurs = nowNanos - lullNanos < CALM_NANOS;
+        lullNanos = nowNanos;
+        return recurs || lastedNanos >= chanceNanos;
     }
 
     /** Records that a limit of memory has refused a call, without which the queue would grow. */
