@@ -50,6 +50,7 @@ public record TestedNamespace(String name) {
      * Waits until a node leads it, and returns that node. Each running node must have a replica.
      */
     int awaitLeader(TestNodes nodes) {
+        nodes.ids().forEach(node -> replica(nodes, node));
         return TestNodes.awaitPresent(
                 () ->
                         nodes.ids().stream()
