@@ -7,6 +7,7 @@ import io.grpc.StatusRuntimeException;
 import io.quorate.api.Bytes;
 import io.quorate.api.HostPort;
 import io.quorate.api.ReadMode;
+import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
@@ -192,12 +193,17 @@ final class MixedCluster implements AutoCloseable {
 
     /**
      * A call may be refused during an election, or before the members have reported to each other.
+     * A write that was forwarded to a leader that has just been killed has an unknown outcome; each
+     * write here sets a fixed value, so it may be repeated.
      */
     private static boolean succeeds(Runnable call) {
         try {
             call.run();
             return true;
-        } catch (KvClientException | JedisException | StatusRuntimeException e) {
+        } catch (KvClientException
+                | OutcomeUnknownException
+                | JedisException
+                | StatusRuntimeException e) {
             return false;
         }
     }
