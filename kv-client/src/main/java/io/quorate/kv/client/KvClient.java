@@ -275,11 +275,10 @@ public final class KvClient implements AutoCloseable {
     public CompletableFuture<Optional<Bytes>> get(
             String columnFamily, Bytes key, OptionalLong version, ReadMode mode) {
         GetRequest.Builder request =
-                GetRequest.newBuilder().setColumnFamily(columnFamily).setKey(proto(key));
-        // An absent field means a linearizable read, and need not be encoded and parsed.
-        if (!(mode instanceof ReadMode.Linearizable)) {
-            request.setFreshness(freshness(mode));
-        }
+                GetRequest.newBuilder()
+                        .setColumnFamily(columnFamily)
+                        .setKey(proto(key))
+                        .setFreshness(freshness(mode));
         version.ifPresent(request::setVersion);
         GetRequest built = request.build();
         return calls.read(KvMethod.GET, built)

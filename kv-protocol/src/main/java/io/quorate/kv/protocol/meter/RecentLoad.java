@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * The busiest commands, clients and keys of about the last minute. Thread-safe.
  *
- * <p>It takes every request while they are few, and otherwise a random sample of a few hundred a
- * second, each of which stands for many. The other requests take no lock.
+ * <p>It takes every request while they are few, and otherwise a random sample of one or two
+ * thousand a second, each of which stands for many. The other requests take no lock.
  */
 public final class RecentLoad {
 
@@ -31,7 +31,7 @@ public final class RecentLoad {
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long SLICE_NANOS = 10 * SECOND_NANOS;
     private static final long SPAN_NANOS = 6 * SLICE_NANOS;
-    private static final int SAMPLES_PER_SECOND_MAX = 512;
+    private static final int SAMPLES_PER_SECOND_MAX = 2_048;
 
     private static final class Slice {
         final long startNanos;

@@ -78,7 +78,7 @@ class RequestMeterTest {
 
     @Test
     void lightLoadIsExactAndIsForgottenAfterAMinute() {
-        for (int i = 0; i < 500; i++) {
+        for (int i = 0; i < 2_000; i++) {
             node.write("set", request("shop", "k" + i % 4, 0), 1);
         }
         node.nowMillis = 30_000;
@@ -87,12 +87,12 @@ class RequestMeterTest {
         assertThat(load.isSampled()).isFalse();
         assertThat(load.keys().values())
                 .extracting(Tally::requests)
-                .containsExactly(125L, 125L, 125L, 125L);
+                .containsExactly(500L, 500L, 500L, 500L);
         assertThat(load.clients())
                 .containsExactly(
                         Map.entry(
                                 new Requester("app", "10.0.0.1", "resp", "shop"),
-                                new Tally(500, 0, 500 * MILLI, 0)));
+                                new Tally(2_000, 0, 2_000 * MILLI, 0)));
         node.nowMillis = 61_000;
         assertThat(meter.recentLoad().commands()).isEmpty();
     }
@@ -102,9 +102,9 @@ class RequestMeterTest {
     void heavyLoadIsSampledAndItsHotKeyStandsOut() {
         AtomicInteger looks = new AtomicInteger();
         Requester client = request("", "", 0).requester();
-        for (int i = 0; i < 2_000_000; i++) {
+        for (int i = 0; i < 500_000; i++) {
             int number = i % 5 == 0 ? -1 : i;
-            node.nowMillis = i / 200;
+            node.nowMillis = i / 100;
             node.write(
                     "set",
                     new MeteredRequest() {
@@ -124,14 +124,14 @@ class RequestMeterTest {
 
         RecentLoad.Report load = meter.recentLoad();
         assertThat(load.isSampled()).isTrue();
-        assertThat(looks.get()).isLessThan(10_000);
+        assertThat(looks.get()).isLessThan(15_000);
         assertThat(load.keys()).hasSizeLessThanOrEqualTo(256);
         assertThat(load.commands().values())
                 .singleElement()
-                .satisfies(set -> assertThat(set.requests()).isBetween(1_500_000L, 2_500_000L));
+                .satisfies(set -> assertThat(set.requests()).isBetween(400_000L, 600_000L));
         assertThat(load.keys())
                 .hasEntrySatisfying(
                         new KeyName("", Bytes.utf8("k-1")),
-                        hot -> assertThat(hot.requests()).isBetween(220_000L, 580_000L));
+                        hot -> assertThat(hot.requests()).isBetween(60_000L, 140_000L));
     }
 }
