@@ -18,7 +18,7 @@ final class ApplyPace {
     static final long GAP_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** Within its bounds, the gap is this many times as long as the last batch took. */
-    private static final int GAP_FACTOR = 5;
+    private static final int GAP_FACTOR = 10;
 
     /** After a batch with fewer decisions, the load is too light for a longer gap to pay. */
     private static final int HEAVY_DECISIONS = 16;

@@ -61,11 +61,11 @@ final class ApplyPaceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"16, 1, 5", "16, 2, 10", "16, 4, 20", "16, 15, 20", "15, 4, 5"})
-    void theGapFollowsTheTimeOfALargeBatch(int decisions, long batchMillis, long gapMillis) {
+    @CsvSource({"16, 400, 5", "16, 1200, 12", "16, 2000, 20", "16, 15000, 20", "15, 4000, 5"})
+    void theGapFollowsTheTimeOfALargeBatch(int decisions, long batchMicros, long gapMillis) {
         start(false);
         decide("a", 1 + decisions);
-        long commandNanos = TimeUnit.MILLISECONDS.toNanos(batchMillis) / decisions;
+        long commandNanos = TimeUnit.MICROSECONDS.toNanos(batchMicros) / decisions;
         rig.journal.beforeCommand = () -> rig.lanes.skip(commandNanos);
         rig.lanes.pass(ApplyPace.GAP_NANOS_MIN);
         rig.journal.beforeCommand = () -> {};
