@@ -11,7 +11,6 @@ import io.quorate.bench.throughput.ClusterReport;
 import io.quorate.bench.throughput.Combination;
 import io.quorate.bench.throughput.Subject;
 import io.quorate.bench.throughput.Workload;
-import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.namespace.NamespaceClient;
 import io.quorate.kv.KvStore;
@@ -91,7 +90,7 @@ final class NamespaceComparison {
     }
 
     /** One namespace. It stays for all rounds. */
-    private final class Scratch implements Subject {
+    private final class Scratch implements Subject, LeaderSwap.Leadership {
         private final Cluster<?> cluster;
         private final KvAdmin admin;
         private final KeyValueTargets targets;
@@ -134,38 +133,19 @@ final class NamespaceComparison {
             return targets.prepare(workload);
         }
 
-        /**
-         * Swaps leaders with the scratch namespace that the node leads now. So each node leads as
-         * many as before, and the nodes have no reason to move any leader, ours or another's.
-         */
         @Override
         public void placeLeader() throws InterruptedException {
-            NodeId wanted = Objects.requireNonNull(leader);
-            NodeId present = leader();
-            if (present.equals(wanted)) {
-                return;
-            }
-            for (Scratch other : scratches.values()) {
-                if (other.leader().equals(wanted)) {
-                    other.transferTo(present);
-                    break;
-                }
-            }
-            transferTo(wanted);
+            LeaderSwap.place(this, Objects.requireNonNull(leader), scratches.values());
         }
 
-        private NodeId leader() throws InterruptedException {
+        @Override
+        public NodeId leader() throws InterruptedException {
             return cluster.awaitLeader().id();
         }
 
-        private void transferTo(NodeId node) throws InterruptedException {
-            try {
-                admin.transferLeadership(Optional.of(node));
-            } catch (KvClientException | OutcomeUnknownException e) {
-                throw new IllegalStateException(
-                        "node " + node + " does not take the lead: " + CommandRunner.message(e), e);
-            }
-            cluster.await("node " + node + " to lead", () -> cluster.isLedBy(node));
+        @Override
+        public void transferTo(NodeId node) {
+            admin.transferLeadership(Optional.of(node));
         }
     }
 }
