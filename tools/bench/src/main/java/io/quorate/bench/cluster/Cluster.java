@@ -1,6 +1,5 @@
 package io.quorate.bench.cluster;
 
-import io.quorate.api.NodeId;
 import io.quorate.bench.load.Poll;
 import io.quorate.bench.load.Work;
 import java.io.IOException;
@@ -80,10 +79,6 @@ public final class Cluster<N extends ClusterNode> {
     /** Waits for a leader. If several nodes claim to lead, returns the one of the highest epoch. */
     public N awaitLeader() throws InterruptedException {
         return Poll.forValue(timeout, this::leader, () -> name + ": no node leads; " + describe());
-    }
-
-    public boolean isLedBy(NodeId node) {
-        return leader().filter(leader -> leader.id().equals(node)).isPresent();
     }
 
     private Optional<N> leader() {
