@@ -5,7 +5,7 @@
  *
  * <ul>
  *   <li>Processes: {@link ChildJvm}, and for key-value servers {@link ServerCluster}, {@link
- *       ServerNode} and {@link ServerMain}.
+ *       ServerNode} and {@link ServerMain}. {@link LeaderPlacement} chooses which node leads.
  *   <li>Costs: {@link CounterSum} adds up those in each {@link ReportedStatus}. {@link HandOvers}
  *       and {@link Allocations} read those that the kernel and the JVM count.
  *   <li>Writes during faults: {@link AuditedLoad}, {@link WriteLog}, {@link Timeline}. {@link

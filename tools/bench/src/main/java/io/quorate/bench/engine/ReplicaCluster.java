@@ -2,11 +2,12 @@ package io.quorate.bench.engine;
 
 import com.google.common.io.Closer;
 import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
 import io.quorate.bench.cluster.Cluster;
+import io.quorate.bench.cluster.LeaderPlacement;
 import io.quorate.bench.cluster.TemporaryFolder;
 import io.quorate.bench.load.Load;
 import io.quorate.bench.load.Noise;
-import io.quorate.bench.load.Outcome;
 import io.quorate.bench.throughput.Agreement;
 import io.quorate.bench.throughput.Combination;
 import io.quorate.bench.throughput.LeaderFailure;
@@ -29,7 +30,6 @@ final class ReplicaCluster implements Subject {
 
     private static final Duration IN_PROCESS_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration CHILD_JVM_TIMEOUT = Duration.ofSeconds(60);
-    private static final int HAND_OVERS_MAX = 10;
 
     private final Cluster<EngineNode> cluster;
     private final EngineOptions options;
@@ -98,19 +98,12 @@ final class ReplicaCluster implements Subject {
 
     @Override
     public void placeLeader() throws InterruptedException {
-        if (!options.isLedByFirst(parts)) {
-            return;
+        if (options.isLedByFirst(parts)) {
+            LeaderPlacement.place(
+                    () -> cluster.awaitLeader().id(),
+                    NodeId.of(1),
+                    leader -> cluster.awaitLeader().handOverToFirst().join());
         }
-        String problem = "it loses the lead again";
-        for (int attempt = 0; attempt < HAND_OVERS_MAX; attempt++) {
-            EngineNode leader = cluster.awaitLeader();
-            if (leader.id().value() == 1) {
-                return;
-            }
-            Outcome outcome = leader.handOverToFirst().join();
-            problem = outcome.isDone() ? problem : outcome.message();
-        }
-        throw new IllegalStateException("node 1 does not take the lead: " + problem);
     }
 
     @Override

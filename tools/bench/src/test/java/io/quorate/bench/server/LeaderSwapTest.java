@@ -56,6 +56,13 @@ class LeaderSwapTest {
     }
 
     @Test
+    void theLastTransferCountsToo() throws InterruptedException {
+        own.collisions = 9;
+        LeaderSwap.place(own, WANTED, List.of(own));
+        assertThat(own.leader).isEqualTo(WANTED);
+    }
+
+    @Test
     void aLastingFailureIsReported() {
         own.collisions = Integer.MAX_VALUE;
         assertThatThrownBy(this::place).hasMessage("node 2 does not take the lead: node 1 leads");
