@@ -15,6 +15,7 @@ import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
 import java.io.UncheckedIOException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,14 @@ public final class SnapshotWatch implements NodeService, StatusPart {
     private static final long DAMAGE_PERIOD_MILLIS = 1_000;
     private static final long SIZE_PERIOD_MILLIS = 10_000;
 
+    /**
+     * Measuring a busy store reads thousands of its entries. So while it has room to double, and to
+     * grow by {@link #AMPLE_BYTES} too, it is measured only in one period of this many.
+     */
+    private static final int AMPLE_PERIODS = 12;
+
+    private static final long AMPLE_BYTES = 4L << 30;
+
     private static final String COMMAND = "quorate cluster snapshot";
 
     /** A failed snapshot. Of consecutive failures of the same kind, only the first is kept. */
@@ -42,6 +51,7 @@ public final class SnapshotWatch implements NodeService, StatusPart {
     private final Scheduler scheduler;
 
     private volatile long knownStateBytes;
+    private final AtomicLong sizePeriods = new AtomicLong();
     private volatile boolean isCramped;
     private volatile boolean isDamaged;
     private volatile @Nullable Failure failure;
@@ -103,12 +113,19 @@ public final class SnapshotWatch implements NodeService, StatusPart {
     @Override
     public void start() {
         engine.addListener(this::onEvent);
-        scheduler.everyBlocking(SIZE_PERIOD_MILLIS, () -> knownStateBytes = stateBytes.getAsLong());
+        scheduler.everyBlocking(SIZE_PERIOD_MILLIS, this::measureState);
         // The next snapshot may need room for the entire store: after the store has compacted its
         // files, even a checkpoint shares none with the previous checkpoint.
         scheduler.everyBlocking(
                 SPACE_PERIOD_MILLIS, () -> isCramped = spareBytes.getAsLong() < knownStateBytes);
         scheduler.everyBlocking(DAMAGE_PERIOD_MILLIS, this::checkForDamage);
+    }
+
+    private void measureState() {
+        boolean isAmple = spareBytes.getAsLong() > 2 * knownStateBytes + AMPLE_BYTES;
+        if (sizePeriods.getAndIncrement() % AMPLE_PERIODS == 0 || !isAmple) {
+            knownStateBytes = stateBytes.getAsLong();
+        }
     }
 
     private void checkForDamage() {

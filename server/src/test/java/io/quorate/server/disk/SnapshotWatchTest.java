@@ -22,15 +22,22 @@ class SnapshotWatchTest {
     private final List<EngineListener> listeners = new ArrayList<>();
     private final List<CompletableFuture<Long>> requests = new ArrayList<>();
     private long spareBytes = 1_000;
+    private long stateBytes = 500;
+    private int measurements;
     private boolean isDamaged;
     private final SnapshotWatch watch =
             new SnapshotWatch(
                     NodeId.of(1),
                     engine(),
                     () -> spareBytes,
-                    () -> 500,
+                    this::measure,
                     () -> isDamaged,
                     scheduler);
+
+    private long measure() {
+        measurements++;
+        return stateBytes;
+    }
 
     /** An engine that only collects listeners and requests for snapshots. */
     private ConsensusEngine engine() {
@@ -76,6 +83,23 @@ class SnapshotWatchTest {
         spareBytes = 500;
         scheduler.advance(1_000);
         assertThat(concerns()).isEmpty();
+    }
+
+    @Test
+    void withAmpleSpaceTheStoreIsMeasuredOnlyEveryTwoMinutes() {
+        spareBytes = 100L << 30;
+        scheduler.advance(245_000);
+        assertThat(measurements).isEqualTo(3);
+    }
+
+    @Test
+    void aStoreThatTakesTheAmpleSpaceIsAConcernAtTheNextPeriod() {
+        spareBytes = 100L << 30;
+        scheduler.advance(15_000);
+        stateBytes = 97L << 30;
+        spareBytes -= stateBytes;
+        scheduler.advance(10_000);
+        assertThat(concerns()).containsExactly("snapshot-room");
     }
 
     @Test
