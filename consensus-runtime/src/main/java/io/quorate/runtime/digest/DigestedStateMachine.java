@@ -41,9 +41,10 @@ public final class DigestedStateMachine implements StateMachine {
             long before = decisions.get(from).position() - 1;
             digestIfDue(before);
             long next = positions.firstAfter(before);
-            int to = from;
-            while (to < decisions.size() && decisions.get(to).position() <= next) {
-                to++;
+            // From the end, since most batches contain no digest position.
+            int to = decisions.size();
+            while (decisions.get(to - 1).position() > next) {
+                to--;
             }
             results.addAll(machine.apply(decisions.subList(from, to)));
             from = to;
