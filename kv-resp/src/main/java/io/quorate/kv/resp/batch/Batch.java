@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The jobs that are sent together in one program call, and the pipelines that they come from. */
 final class Batch implements BatchedWrite {
@@ -65,8 +66,14 @@ final class Batch implements BatchedWrite {
         return jobs.get(0);
     }
 
-    List<Pipeline> pipelines() {
-        return shares.stream().map(Share::pipeline).toList();
+    int pipelineCount() {
+        return shares.size();
+    }
+
+    void forEachPipeline(Consumer<Pipeline> action) {
+        for (Share share : shares) {
+            action.accept(share.pipeline());
+        }
     }
 
     @Override
@@ -102,10 +109,15 @@ final class Batch implements BatchedWrite {
 
     @Override
     public ProgramCall call() {
-        byte[] units = new byte[jobs.stream().mapToInt(job -> job.unit().length).sum()];
-        ByteBuffer out = ByteBuffer.wrap(units);
-        jobs.forEach(job -> out.put(job.unit()));
-        return callOf(units);
+        int bytes = 0;
+        for (Job job : jobs) {
+            bytes += job.unit().length;
+        }
+        ByteBuffer out = ByteBuffer.allocate(bytes);
+        for (Job job : jobs) {
+            out.put(job.unit());
+        }
+        return callOf(out.array());
     }
 
     static ProgramCall callOf(byte[] units) {
@@ -151,10 +163,10 @@ final class Batch implements BatchedWrite {
 
     void abandon() {
         jobs.forEach(job -> job.onFailure(RequestOutcome.UNKNOWN));
-        shares.forEach(share -> share.pipeline().abandon());
+        forEachPipeline(Pipeline::abandon);
     }
 
     private void resume() {
-        shares.forEach(share -> share.pipeline().resume());
+        forEachPipeline(Pipeline::resume);
     }
 }

@@ -92,9 +92,8 @@ final class Batcher {
     }
 
     private void finish(Batch batch, ByteString reply, @Nullable Throwable failure) {
-        List<Pipeline> served = batch.pipelines();
-        if (served.size() + waiting.size() >= BatchPacer.LINGER_CLIENTS_MIN) {
-            expected.addAll(served);
+        if (batch.pipelineCount() + waiting.size() >= BatchPacer.LINGER_CLIENTS_MIN) {
+            batch.forEachPipeline(expected::add);
         }
         try {
             if (failure == null) {

@@ -17,8 +17,9 @@ final class FirstKey {
         return database == 0 ? "" : "db" + database;
     }
 
-    static KeyName of(int database, Request request) {
-        CommandDoc entry = CommandDoc.ALL.get(Commands.nameOf(request));
+    /** The first key of a request whose command has this name; empty if it has none. */
+    static Bytes of(String command, Request request) {
+        CommandDoc entry = CommandDoc.ALL.get(command);
         OptionalInt index = OptionalInt.empty();
         try {
             if (entry != null && !entry.keys().isEmpty()) {
@@ -27,14 +28,18 @@ final class FirstKey {
         } catch (RespError malformed) {
             // The client gets this error from the command.
         }
+        return index.isPresent() ? request.get(index.getAsInt()) : Bytes.EMPTY;
+    }
+
+    private static KeyName of(Unit.Step step) {
         return new KeyName(
-                scopeOf(database), index.isPresent() ? request.get(index.getAsInt()) : Bytes.EMPTY);
+                scopeOf(step.database()), of(Commands.nameOf(step.request()), step.request()));
     }
 
     static KeyName of(List<Unit.Step> steps) {
         List<Unit.Step> own = ofClient(steps);
         return own.stream()
-                .map(step -> of(step.database(), step.request()))
+                .map(FirstKey::of)
                 .filter(name -> !name.key().isEmpty())
                 .findFirst()
                 .orElse(
