@@ -13,7 +13,7 @@ import org.rocksdb.Status;
 
 /**
  * Steers the compactions of a database when its disk is short of space. Callers hold the lock that
- * fixes the families, except for {@link #needsRescaling}.
+ * fixes the families, except for {@link #needsRescaling} and {@link #mayLackScale}.
  */
 final class Compactions {
 
@@ -41,6 +41,11 @@ final class Compactions {
                 FileScale.of(free / 2, 0).equals(FileScale.FULL)
                         ? FileScale.FULL
                         : scale.next(free, db.storedBytes());
+        return mayLackScale();
+    }
+
+    /** Whether families may lack the scale that was last chosen. */
+    boolean mayLackScale() {
         return hasChanged || !scale.equals(db.openingScale());
     }
 

@@ -64,6 +64,10 @@ final class FamilyPool {
         return spare.size();
     }
 
+    synchronized boolean hasDropped() {
+        return !dropped.isEmpty();
+    }
+
     /** Creates spare families. */
     void create(int count) throws IOException {
         long id = allocateIds(count);

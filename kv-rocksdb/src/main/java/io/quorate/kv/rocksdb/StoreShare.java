@@ -52,6 +52,11 @@ final class StoreShare {
         return needsRowCache;
     }
 
+    /** Whether the node has other stores. */
+    boolean isShared() {
+        return shared.hasSeveralStores();
+    }
+
     void flushSoon() {
         memtableBytes = 0;
         isFlushDue.set(true);
@@ -92,7 +97,7 @@ final class StoreShare {
     }
 
     private int fittingFiles() {
-        return shared.hasSeveralStores()
+        return isShared()
                 ? (int) Math.min(tuning.openFilesMax(), shared.filesOfOne())
                 : tuning.openFilesMax();
     }
@@ -107,7 +112,7 @@ final class StoreShare {
             limitOpenFiles(database.rocks(), fitting);
             files = fitting;
         }
-        if (shared.hasSeveralStores()) {
+        if (isShared()) {
             memtableBytes = activeMemtableBytes(database.rocks());
             shared.limitMemtables();
         }

@@ -19,7 +19,7 @@ final class StoreUpkeep {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreUpkeep.class);
 
-    /** A round runs after this many bytes of writes, and after each drop. */
+    /** A round runs after this many bytes of writes if it may have work, and after each drop. */
     private static final long ROUND_BYTES = 256 << 10;
 
     /** Spare families are created when there are fewer than this. */
@@ -77,8 +77,19 @@ final class StoreUpkeep {
         if (writtenBytes >= ROUND_BYTES || !change.dropped().isEmpty()) {
             writtenBytes = 0;
             wantsSpares = true;
-            thread.execute(this::run);
+            if (mayHaveWork()) {
+                thread.execute(this::run);
+            }
         }
+    }
+
+    /** False for the only store of a node, on a large disk, while no family comes or goes. */
+    boolean mayHaveWork() {
+        RocksDatabase database = databases.current();
+        return share.isShared()
+                || database.compactions().mayLackScale()
+                || database.pool().hasDropped()
+                || database.pool().spares() < SPARES_MIN;
     }
 
     /**
