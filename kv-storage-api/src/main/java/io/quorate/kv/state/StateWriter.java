@@ -361,6 +361,10 @@ final class StateWriter {
                         aborted);
     }
 
+    void watch(WatchedPrefix prefix) {
+        history.watch(prefix);
+    }
+
     RecentReplies recentReplies() {
         return sessions.recent();
     }

@@ -7,6 +7,7 @@ import io.quorate.kv.KvView;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 
@@ -30,6 +31,7 @@ final class VersionHistory {
     private final boolean mayDefer;
     private final IntFunction<Region> memory;
     private final WrittenRanges ranges = new WrittenRanges();
+    private final List<WatchedPrefix> watched = new CopyOnWriteArrayList<>();
 
     /** Versions at or below {@link #oldest} whose history is still stored, in order. */
     private final ArrayDeque<Long> expired = new ArrayDeque<>();
@@ -60,6 +62,11 @@ final class VersionHistory {
     /** Any thread may call this. It may be ahead of the store, as the window may. */
     Numbering numbering() {
         return numbering;
+    }
+
+    /** Tells it of each later version. Any thread may call this. */
+    void watch(WatchedPrefix prefix) {
+        watched.add(prefix);
     }
 
     /** The oldest version that may be read. */
@@ -142,6 +149,7 @@ final class VersionHistory {
         expired.clear();
         ranges.clear();
         writer.reset(meta);
+        watched.forEach(WatchedPrefix::onStateReplaced);
         replace(StateRecords.exist(view) ? loadVersions(view, meta) : Window.above(oldest, memory));
     }
 
@@ -201,6 +209,9 @@ final class VersionHistory {
             window = longer;
         }
         keep(version, record);
+        for (WatchedPrefix prefix : watched) {
+            prefix.onVersion(record);
+        }
     }
 
     /**

@@ -432,6 +432,23 @@ public final class VersionedStore {
     }
 
     /**
+     * As {@link #addListener(Runnable)}, but only after a write of a key with this prefix, and
+     * after a {@link #restore}. Dropping the column family writes no key. Internal.
+     *
+     * @hidden
+     */
+    public void addListener(String columnFamily, Bytes prefix, Runnable listener) {
+        WatchedPrefix watched = new WatchedPrefix(columnFamily, prefix);
+        addListener(
+                () -> {
+                    if (watched.takeChange()) {
+                        listener.run();
+                    }
+                });
+        writer.watch(watched);
+    }
+
+    /**
      * Replaces the observer of the applying thread. Internal.
      *
      * @hidden

@@ -15,7 +15,8 @@
  *       written since a version.
  *   <li>Recent versions: {@code Window} is their index in memory, within the limits of {@link
  *       KeptWindow}, in {@link Region}s. {@code FamilyReader} reads at a version, and {@code
- *       ChangeReader} reads pages of changes for watches.
+ *       ChangeReader} reads pages of changes for watches. A {@code WatchedPrefix} only notes that
+ *       there are some.
  *   <li>What is stored: {@code Layout} has the keys, of {@code Meta}, {@code Sessions} and the
  *       history that {@code HistoryWriter} writes. {@code PresentContents} and {@link
  *       UnpackedContents} give the portable form, and {@link RestoredState} the state after a

@@ -1,10 +1,7 @@
 package io.quorate.server.status;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.ChangePage;
-import io.quorate.kv.ChangeQuery;
 import io.quorate.kv.KvEntry;
-import io.quorate.kv.KvException;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.migration.UnfinishedCopy;
@@ -42,8 +39,8 @@ public final class UnfinishedCopies implements NodeService, StatusPart {
     private final SharedTask reading;
     private volatile List<UnfinishedCopy> copies = List.of();
 
-    /** The version up to which {@link #copies} are current; -1 before the first read. */
-    private long readVersion = -1;
+    /** Whether the last read has failed. Then each status starts another. */
+    private volatile boolean hasFailed;
 
     public UnfinishedCopies(VersionedStore store, Scheduler scheduler, Readers readers) {
         this.store = store;
@@ -54,7 +51,7 @@ public final class UnfinishedCopies implements NodeService, StatusPart {
 
     @Override
     public void start() {
-        store.addListener(reading::request);
+        store.addListener(RECORDS.columnFamily(), PREFIX, reading::request);
         reading.request();
     }
 
@@ -68,33 +65,11 @@ public final class UnfinishedCopies implements NodeService, StatusPart {
 
     private synchronized void read() {
         try {
-            long version = store.version();
-            if (readVersion < 0 || version < readVersion || mayHaveChangedBy(version)) {
-                copies =
-                        store.range(RECORDS).entries().stream()
-                                .map(UnfinishedCopies::decode)
-                                .toList();
-            }
-            readVersion = version;
+            copies = store.range(RECORDS).entries().stream().map(UnfinishedCopies::decode).toList();
+            hasFailed = false;
         } catch (RuntimeException unreadable) {
             // Other parts of the status report a store that is being restored, or has failed.
-        }
-    }
-
-    /** Much cheaper than the range, for which the store would sort all keys of recent writes. */
-    private boolean mayHaveChangedBy(long version) {
-        try {
-            for (long seen = readVersion; seen < version; ) {
-                ChangePage page =
-                        store.changes(new ChangeQuery(RECORDS.columnFamily(), PREFIX, seen + 1));
-                if (!page.changes().isEmpty() || page.throughVersion() <= seen) {
-                    return true;
-                }
-                seen = page.throughVersion();
-            }
-            return false;
-        } catch (KvException tooOld) {
-            return true;
+            hasFailed = true;
         }
     }
 
@@ -109,6 +84,9 @@ public final class UnfinishedCopies implements NodeService, StatusPart {
 
     @Override
     public void addTo(StatusReply.Builder status) {
+        if (hasFailed) {
+            reading.request();
+        }
         for (UnfinishedCopy copy : copies) {
             StatusPart.concern(
                     status,

@@ -3,12 +3,15 @@ package io.quorate.server.status;
 import static io.quorate.kv.KvStore.DEFAULT_COLUMN_FAMILY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.reflect.Reflection;
 import io.quorate.api.Bytes;
+import io.quorate.api.StateSnapshot;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.KvStore;
-import io.quorate.kv.KvView;
+import io.quorate.kv.Mutation;
 import io.quorate.kv.PositionedCommand;
+import io.quorate.kv.Transaction;
 import io.quorate.kv.migration.UnfinishedCopy;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.VersionedStore;
@@ -16,10 +19,11 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.kv.FakeKvStore;
 import io.quorate.server.thread.ManualScheduler;
 import io.quorate.server.thread.Readers;
-import java.lang.reflect.Proxy;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +38,8 @@ class UnfinishedCopiesTest {
     private final UnfinishedCopies copies =
             new UnfinishedCopies(store, scheduler, new Readers(Runnable::run));
 
-    private int scans;
+    private int reads;
+    private boolean readsFail;
 
     @BeforeEach
     void start() {
@@ -44,17 +49,16 @@ class UnfinishedCopiesTest {
     }
 
     @Test
-    void writesOfOtherKeysCauseNoScan() {
+    void writesOfOtherKeysCauseNoRead() {
         writeOtherKeys(3_000);
-        int before = scans;
+        int before = reads;
 
         assertThat(reported()).isZero();
-        assertThat(scans).isEqualTo(before);
+        assertThat(reads).isEqualTo(before);
     }
 
     @Test
-    void aRecordBehindSeveralPagesOfOtherWritesComesAndGoes() {
-        writeOtherKeys(4_500);
+    void aRecordComesAndGoes() {
         write(new KvOperation.Put(DEFAULT_COLUMN_FAMILY, RECORD, Bytes.utf8("a copy")));
         assertThat(reported()).isOne();
 
@@ -67,6 +71,46 @@ class UnfinishedCopiesTest {
         write(new KvOperation.Put(DEFAULT_COLUMN_FAMILY, RECORD, Bytes.utf8("a copy")));
         writeOtherKeys(KEPT_VERSIONS + 100);
 
+        assertThat(reported()).isOne();
+    }
+
+    @Test
+    void aRecordGoesWithAClearedRange() {
+        write(new KvOperation.Put(DEFAULT_COLUMN_FAMILY, RECORD, Bytes.utf8("a copy")));
+        assertThat(reported()).isOne();
+
+        apply(
+                new KvCommand.Commit(
+                        Transaction.blind(
+                                new Mutation.DeleteRange(
+                                        DEFAULT_COLUMN_FAMILY,
+                                        Bytes.utf8("p"),
+                                        Optional.empty()))));
+        assertThat(reported()).isZero();
+    }
+
+    @Test
+    void aRecordComesWithASnapshot() throws IOException {
+        write(new KvOperation.Put(DEFAULT_COLUMN_FAMILY, RECORD, Bytes.utf8("a copy")));
+        long position = store.appliedPosition();
+        ByteArrayOutputStream saved = new ByteArrayOutputStream();
+        try (StateSnapshot snapshot = store.snapshot()) {
+            snapshot.writeTo(saved);
+        }
+        write(new KvOperation.Delete(DEFAULT_COLUMN_FAMILY, RECORD));
+        assertThat(reported()).isZero();
+
+        store.restore(position, new ByteArrayInputStream(saved.toByteArray()));
+        assertThat(reported()).isOne();
+    }
+
+    @Test
+    void aFailedReadIsRepeatedAfterTheNextStatus() {
+        write(new KvOperation.Put(DEFAULT_COLUMN_FAMILY, RECORD, Bytes.utf8("a copy")));
+        readsFail = true;
+        assertThat(reported()).isZero();
+
+        readsFail = false;
         assertThat(reported()).isOne();
     }
 
@@ -84,33 +128,25 @@ class UnfinishedCopiesTest {
     }
 
     private void write(KvOperation operation) {
-        KvCommand command = new KvCommand(new KvCommand.Write(operation), Optional.empty(), 0);
+        apply(new KvCommand.Write(operation));
+    }
+
+    private void apply(KvCommand.Action action) {
+        KvCommand command = new KvCommand(action, Optional.empty(), 0);
         store.apply(List.of(new PositionedCommand(store.appliedPosition() + 1, command)));
     }
 
-    // The argument of read has this type.
-    @SuppressWarnings("unchecked")
     private KvStore counted(KvStore plain) {
-        return (KvStore)
-                Proxy.newProxyInstance(
-                        KvStore.class.getClassLoader(),
-                        new Class<?>[] {KvStore.class},
-                        (proxy, method, arguments) ->
-                                method.getName().equals("read")
-                                        ? plain.read(
-                                                ((Function<KvView, ?>) arguments[0])
-                                                        .compose(this::countedView))
-                                        : method.invoke(plain, arguments));
-    }
-
-    private KvView countedView(KvView plain) {
-        return (KvView)
-                Proxy.newProxyInstance(
-                        KvView.class.getClassLoader(),
-                        new Class<?>[] {KvView.class},
-                        (proxy, method, arguments) -> {
-                            scans += method.getName().equals("cursor") ? 1 : 0;
-                            return method.invoke(plain, arguments);
-                        });
+        return Reflection.newProxy(
+                KvStore.class,
+                (proxy, method, arguments) -> {
+                    if (method.getName().equals("read")) {
+                        reads++;
+                        if (readsFail) {
+                            throw new IllegalStateException("the store is being restored");
+                        }
+                    }
+                    return method.invoke(plain, arguments);
+                });
     }
 }
