@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** The jobs that are sent together in one program call, and the pipelines that they come from. */
 final class Batch implements BatchedWrite {
@@ -66,14 +65,8 @@ final class Batch implements BatchedWrite {
         return jobs.get(0);
     }
 
-    int pipelineCount() {
-        return shares.size();
-    }
-
-    void forEachPipeline(Consumer<Pipeline> action) {
-        for (Share share : shares) {
-            action.accept(share.pipeline());
-        }
+    List<Pipeline> pipelines() {
+        return shares.stream().map(Share::pipeline).toList();
     }
 
     @Override
@@ -109,15 +102,10 @@ final class Batch implements BatchedWrite {
 
     @Override
     public ProgramCall call() {
-        int bytes = 0;
-        for (Job job : jobs) {
-            bytes += job.unit().length;
-        }
-        ByteBuffer out = ByteBuffer.allocate(bytes);
-        for (Job job : jobs) {
-            out.put(job.unit());
-        }
-        return callOf(out.array());
+        byte[] units = new byte[jobs.stream().mapToInt(job -> job.unit().length).sum()];
+        ByteBuffer out = ByteBuffer.wrap(units);
+        jobs.forEach(job -> out.put(job.unit()));
+        return callOf(units);
     }
 
     static ProgramCall callOf(byte[] units) {
@@ -163,10 +151,10 @@ final class Batch implements BatchedWrite {
 
     void abandon() {
         jobs.forEach(job -> job.onFailure(RequestOutcome.UNKNOWN));
-        forEachPipeline(Pipeline::abandon);
+        shares.forEach(share -> share.pipeline().abandon());
     }
 
     private void resume() {
-        forEachPipeline(Pipeline::resume);
+        shares.forEach(share -> share.pipeline().resume());
     }
 }

@@ -92,8 +92,9 @@ final class Batcher {
     }
 
     private void finish(Batch batch, ByteString reply, @Nullable Throwable failure) {
-        if (batch.pipelineCount() + waiting.size() >= BatchPacer.LINGER_CLIENTS_MIN) {
-            batch.forEachPipeline(expected::add);
+        List<Pipeline> served = batch.pipelines();
+        if (served.size() + waiting.size() >= BatchPacer.LINGER_CLIENTS_MIN) {
+            expected.addAll(served);
         }
         try {
             if (failure == null) {
