@@ -59,21 +59,12 @@ record NativeRequest(Supplier<Requester> sender, Message request, @Nullable Mess
     }
 
     @Override
-    public Bytes key() {
-        return name().key();
-    }
-
-    @Override
-    public String scope() {
-        return name().scope();
-    }
-
-    @Override
     public long bytes() {
         return (long) request.getSerializedSize() + (reply == null ? 0 : reply.getSerializedSize());
     }
 
-    private KeyName name() {
+    @Override
+    public KeyName key() {
         if (request instanceof WriteRequest write) {
             return name(write);
         } else if (request instanceof GetRequest get) {

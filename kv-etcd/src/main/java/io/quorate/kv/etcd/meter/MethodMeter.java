@@ -1,7 +1,6 @@
 package io.quorate.kv.etcd.meter;
 
 import com.google.common.base.CaseFormat;
-import io.quorate.api.Bytes;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.EtcdException.Code;
 import io.quorate.kv.protocol.access.Requester;
@@ -22,12 +21,7 @@ public final class MethodMeter {
     /** The type of a method with one request and one reply. */
     public static final String UNARY = "unary";
 
-    private record Unopened(Requester requester) implements MeteredRequest {
-        @Override
-        public Bytes key() {
-            return Bytes.EMPTY;
-        }
-    }
+    private record Unopened(Requester requester) implements MeteredRequest {}
 
     private final RequestMeter protocol;
     private final String service;

@@ -10,6 +10,7 @@ import io.quorate.kv.etcd.store.EtcdException.Code;
 import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.access.Requester;
+import io.quorate.kv.protocol.meter.KeyName;
 import io.quorate.kv.protocol.meter.MeteredRequest;
 import io.quorate.kv.protocol.meter.RequestKind;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -64,8 +65,8 @@ final class MeteredCall implements Call, CallListener, MeteredRequest {
     }
 
     @Override
-    public Bytes key() {
-        return Bytes.wrap(key.toByteArray());
+    public KeyName key() {
+        return new KeyName("", Bytes.wrap(key.toByteArray()));
     }
 
     @Override

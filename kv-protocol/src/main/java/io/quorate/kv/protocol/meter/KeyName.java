@@ -19,10 +19,6 @@ public record KeyName(String scope, Bytes key) {
         key = Bytes.wrap(key.slice(0, Math.min(key.size(), BYTES_MAX)).toByteArray());
     }
 
-    static KeyName of(MeteredRequest request) {
-        return new KeyName(request.scope(), request.key());
-    }
-
     /** The key as one short line of printable text. */
     public String text() {
         return Grants.text(key);

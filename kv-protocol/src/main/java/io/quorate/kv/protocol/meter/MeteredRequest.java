@@ -12,12 +12,9 @@ public interface MeteredRequest {
 
     Requester requester();
 
-    /** The first key; empty if there is none. */
-    Bytes key();
-
-    /** The database or column family of the key; empty for the default one. */
-    default String scope() {
-        return "";
+    /** The first key; {@link KeyName#NONE} if there is none. */
+    default KeyName key() {
+        return KeyName.NONE;
     }
 
     /** The size of the request and its reply together. */

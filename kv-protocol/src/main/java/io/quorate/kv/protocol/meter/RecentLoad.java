@@ -75,7 +75,7 @@ public final class RecentLoad {
                             outcome.isError() ? weight : 0,
                             weight * nanos,
                             weight * request.bytes());
-            add(command, withoutPort(request.requester()), KeyName.of(request), tally, nowNanos);
+            add(command, withoutPort(request.requester()), request.key(), tally, nowNanos);
         }
     }
 

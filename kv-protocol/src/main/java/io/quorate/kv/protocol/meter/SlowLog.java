@@ -96,7 +96,7 @@ public final class SlowLog {
             RequestKind kind,
             RequestOutcome outcome,
             long nanos) {
-        KeyName key = KeyName.of(request);
+        KeyName key = request.key();
         Optional<Requester> requester = Optional.of(request.requester());
         List<Bytes> arguments = shorten(request.arguments());
         boolean writes = kind == RequestKind.WRITE;

@@ -7,7 +7,7 @@ import java.util.List;
 /** A node whose time passes only when a test says so, with its meter. */
 final class ManualHost implements RequestMeter.Host {
 
-    record Request(Requester requester, Bytes key, List<Bytes> arguments, long fingerprint)
+    record Request(Requester requester, KeyName key, List<Bytes> arguments, long fingerprint)
             implements MeteredRequest {}
 
     final RequestMeter meter = new RequestMeter("resp", this);
@@ -17,7 +17,7 @@ final class ManualHost implements RequestMeter.Host {
     static Request request(String client, String key, long fingerprint) {
         return new Request(
                 new Requester("app", "10.0.0.1:4000", "resp", client),
-                Bytes.utf8(key),
+                new KeyName("", Bytes.utf8(key)),
                 List.of(),
                 fingerprint);
     }

@@ -67,7 +67,7 @@ class RequestMeterTest {
     @Test
     void monitorSeesRequestsUntilItIsRemoved() {
         List<String> seen = new ArrayList<>();
-        Runnable remove = meter.monitor(request -> seen.add(request.key().toUtf8()));
+        Runnable remove = meter.monitor(request -> seen.add(request.key().key().toUtf8()));
         node.write("set", request("", "a", 0), 1);
         remove.run();
         node.write("set", request("", "b", 0), 1);
@@ -115,8 +115,8 @@ class RequestMeterTest {
                         }
 
                         @Override
-                        public Bytes key() {
-                            return Bytes.utf8("k" + number);
+                        public KeyName key() {
+                            return new KeyName("", Bytes.utf8("k" + number));
                         }
                     },
                     1);

@@ -101,7 +101,10 @@ class SlowLogTest {
         node.write(
                 "mset",
                 new ManualHost.Request(
-                        request("", "", 0).requester(), large, Collections.nCopies(100, large), 0),
+                        request("", "", 0).requester(),
+                        new KeyName("", large),
+                        Collections.nCopies(100, large),
+                        0),
                 200);
 
         SlowRequest entry = log.entries().get(0);

@@ -17,9 +17,8 @@ final class FirstKey {
         return database == 0 ? "" : "db" + database;
     }
 
-    /** The first key of a request whose command has this name; empty if it has none. */
-    static Bytes of(String command, Request request) {
-        CommandDoc entry = CommandDoc.ALL.get(command);
+    static KeyName of(int database, Request request) {
+        CommandDoc entry = CommandDoc.ALL.get(Commands.nameOf(request));
         OptionalInt index = OptionalInt.empty();
         try {
             if (entry != null && !entry.keys().isEmpty()) {
@@ -28,18 +27,14 @@ final class FirstKey {
         } catch (RespError malformed) {
             // The client gets this error from the command.
         }
-        return index.isPresent() ? request.get(index.getAsInt()) : Bytes.EMPTY;
-    }
-
-    private static KeyName of(Unit.Step step) {
         return new KeyName(
-                scopeOf(step.database()), of(Commands.nameOf(step.request()), step.request()));
+                scopeOf(database), index.isPresent() ? request.get(index.getAsInt()) : Bytes.EMPTY);
     }
 
     static KeyName of(List<Unit.Step> steps) {
         List<Unit.Step> own = ofClient(steps);
         return own.stream()
-                .map(FirstKey::of)
+                .map(step -> of(step.database(), step.request()))
                 .filter(name -> !name.key().isEmpty())
                 .findFirst()
                 .orElse(

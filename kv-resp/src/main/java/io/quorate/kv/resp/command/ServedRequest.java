@@ -194,23 +194,13 @@ final class ServedRequest implements Job.Observer, MeteredRequest {
     }
 
     @Override
-    public Bytes key() {
-        Request single = singleRequest();
-        return single != null ? FirstKey.of(name, single) : keyOfSteps().key();
-    }
-
-    @Override
-    public String scope() {
-        return singleRequest() != null ? FirstKey.scopeOf(database) : keyOfSteps().scope();
-    }
-
-    /** The request, if it is kept, well-formed, and no transaction. */
-    private @Nullable Request singleRequest() {
-        return command == null || name.equals("exec") ? null : request;
-    }
-
-    private KeyName keyOfSteps() {
-        return command == null ? KeyName.NONE : FirstKey.of(steps());
+    public KeyName key() {
+        if (command == null) {
+            return KeyName.NONE;
+        }
+        return request == null || name.equals("exec")
+                ? FirstKey.of(steps())
+                : FirstKey.of(database, request);
     }
 
     @Override
