@@ -41,8 +41,8 @@ public final class DigestedStateMachine implements StateMachine {
             long before = decisions.get(from).position() - 1;
             digestIfDue(before);
             long next = positions.firstAfter(before);
-            // From the end, since most batches contain no digest position.
-            int to = decisions.size();
+            // Positions ascend, so at most next - before decisions lie up to the next digest.
+            int to = from + (int) Math.min(decisions.size() - from, next - before);
             while (decisions.get(to - 1).position() > next) {
                 to--;
             }
