@@ -102,8 +102,15 @@ final class ReplicaCluster implements Subject {
             LeaderPlacement.place(
                     () -> cluster.awaitLeader().id(),
                     NodeId.of(1),
-                    leader -> cluster.awaitLeader().handOverToFirst().join());
+                    leader -> node(leader).handOverToFirst().join());
         }
+    }
+
+    private EngineNode node(NodeId id) {
+        return cluster.nodes().stream()
+                .filter(each -> each.id().equals(id))
+                .findAny()
+                .orElseThrow();
     }
 
     @Override
