@@ -34,9 +34,8 @@ final class Compactions {
         this.scale = db.openingScale();
     }
 
-    /** Chooses the scale for the present free space, and returns whether families may lack it. */
-    boolean needsRescaling() throws IOException {
-        long free = db.freeBytes();
+    /** Chooses the scale for this much free space, and returns whether families may lack it. */
+    boolean needsRescaling(long free) throws IOException {
         scale =
                 FileScale.of(free / 2, 0).equals(FileScale.FULL)
                         ? FileScale.FULL

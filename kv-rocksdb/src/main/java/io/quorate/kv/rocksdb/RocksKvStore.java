@@ -143,7 +143,7 @@ final class RocksKvStore implements KvStore {
     public Optional<WritePause> resumeWrites() {
         if (!locks.read(
                 () -> {
-                    upkeep.check();
+                    upkeep.check(database().freeBytes());
                     return writes.mayBePaused();
                 })) {
             reopening.reset();

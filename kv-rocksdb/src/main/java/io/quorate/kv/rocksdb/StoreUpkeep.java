@@ -96,13 +96,13 @@ final class StoreUpkeep {
      * Called once a second, under the lock for queries. Starts a round if the free space calls for
      * one, or if dropped families have waited for long, however few they are.
      */
-    void check() throws IOException {
+    void check(long freeBytes) throws IOException {
         RocksDatabase current = databases.current();
         share.check(current);
         int checks =
                 checksWithDropped.updateAndGet(
                         before -> current.removableFamilies().isEmpty() ? 0 : before + 1);
-        if (current.compactions().needsRescaling() || checks >= CHECKS_MAX) {
+        if (current.compactions().needsRescaling(freeBytes) || checks >= CHECKS_MAX) {
             thread.execute(this::run);
         }
     }
