@@ -6,6 +6,8 @@ import io.quorate.api.NodeId;
 import io.quorate.paxos.core.PaxosMessage.Accept;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.CommitNotice;
+import io.quorate.runtime.core.FastestQuorum;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -91,6 +93,18 @@ final class Broadcast {
     /** Sends a heartbeat: no values, only the position up to which all slots are chosen. */
     void send(long committed, Effects<PaxosMessage> effects) {
         sendBatch(List.of(), committed, effects);
+    }
+
+    /** Sends a heartbeat that confirms reads, to the {@link FastestQuorum}. */
+    void sendReadRound(FastestQuorum fastest, long committed, Effects<PaxosMessage> effects) {
+        Collection<NodeId> recipients = fastest.beginRound(peers.ids(), clock.now());
+        if (recipients.size() == peers.ids().size()) {
+            send(committed, effects);
+        } else {
+            seq++;
+            Accept accept = accept(List.of(), committed);
+            recipients.forEach(peer -> effects.send(peer, accept));
+        }
     }
 
     /** Sends values in batches, and records in {@code flights} which message carried each. */

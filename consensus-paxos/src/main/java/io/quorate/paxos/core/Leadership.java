@@ -256,10 +256,10 @@ final class Leadership {
      * get a heartbeat of their own, whose reply waits for no sync. So does a commit position that
      * no value announces in time.
      */
-    void flush(Acceptor acceptor, Effects<PaxosMessage> effects) {
+    void flush(Acceptor acceptor, long now, Effects<PaxosMessage> effects) {
         broadcast.onCommitted(committed());
-        if (reads.needRound(broadcast.seq())) {
-            broadcast.send(committed(), effects);
+        if (reads.needRound(broadcast.seq(), now)) {
+            broadcast.sendReadRound(reads.fastest(), committed(), effects);
         }
         if (!unsent.isEmpty()) {
             List<Item> items = unsent;
@@ -278,8 +278,8 @@ final class Leadership {
     }
 
     /** The number of upcoming ticks in which {@link #flush} has nothing to send. */
-    long quietTicks() {
-        return broadcast.quietTicks();
+    long quietTicks(long now) {
+        return reads.needRound(broadcast.seq(), now + 1) ? 0 : broadcast.quietTicks();
     }
 
     void heartbeat(Effects<PaxosMessage> effects) {
@@ -387,7 +387,7 @@ final class Leadership {
     }
 
     void releaseReads(ReadRounds.Release release) {
-        reads.release(this::isConfirmed, release);
+        reads.release(this::isConfirmed, peers, release);
     }
 
     private boolean isConfirmed(long neededSeq) {

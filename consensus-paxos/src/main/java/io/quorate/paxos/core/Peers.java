@@ -139,6 +139,11 @@ final class Peers {
         return mask(configuration, true, peer -> peer.seq >= seq);
     }
 
+    boolean hasAcknowledged(NodeId id, long seq) {
+        Progress peer = peers.get(id);
+        return peer != null && peer.seq >= seq;
+    }
+
     /**
      * The bit mask of this node and of the voters that have acknowledged message {@code seq} or a
      * later one with a lease promise: a promise to support no other candidate during the lease. Not

@@ -3,6 +3,7 @@ package io.quorate.paxos.core;
 import static io.quorate.runtime.Invariant.check;
 
 import io.quorate.api.NodeId;
+import io.quorate.runtime.core.FastestQuorum;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,9 +36,17 @@ final class ReadRounds {
 
     private List<Reader> waiting = new ArrayList<>();
     private final ArrayDeque<Round> rounds = new ArrayDeque<>();
+    private final FastestQuorum fastest = new FastestQuorum();
+
+    FastestQuorum fastest() {
+        return fastest;
+    }
 
     void add(Reader reader) {
         waiting.add(reader);
+        if (reader.requester().isPresent()) {
+            fastest.onFollowerRead();
+        }
     }
 
     boolean isEmpty() {
@@ -66,13 +75,14 @@ final class ReadRounds {
      * Whether the leader must send another message to confirm its leadership for waiting reads,
      * given that its newest message has sequence number {@code seq}.
      */
-    boolean needRound(long seq) {
-        return !rounds.isEmpty() && rounds.getLast().seq() > seq;
+    boolean needRound(long seq, long now) {
+        return !rounds.isEmpty() && (rounds.getLast().seq() > seq || fastest.isRoundDue(now));
     }
 
-    void release(LongPredicate isConfirmed, Release release) {
+    void release(LongPredicate isConfirmed, Peers peers, Release release) {
         while (!rounds.isEmpty() && isConfirmed.test(rounds.getFirst().seq())) {
             Round round = rounds.removeFirst();
+            fastest.onConfirmed(peers.ids(), peer -> peers.hasAcknowledged(peer, round.seq()));
             round.readers().forEach(reader -> release.release(reader, round.position()));
         }
     }

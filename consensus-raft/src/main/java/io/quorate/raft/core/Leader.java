@@ -13,7 +13,9 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.raft.core.RaftMessage.AppendEntriesReply;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.CommitNotice;
+import io.quorate.runtime.core.FastestQuorum;
 import io.quorate.runtime.core.HeartbeatPace;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
@@ -39,6 +41,7 @@ final class Leader implements Role {
     private final PriorityTakeover takeover;
     private final HeartbeatPace pace;
     private final CommitNotice notice = new CommitNotice(PAUSE_TICKS);
+    private final FastestQuorum fastest = new FastestQuorum();
     private final long ownTerm;
     private final long firstIndexOfTerm;
     private long uncommittedBytes;
@@ -281,8 +284,9 @@ final class Leader implements Role {
         if (reads.hasUnasked() && hasCommittedInTerm()) {
             reads.startRound(node.commitIndex(), replication.nextSequence());
             confirmReads(effects);
-            replication.sendEmpty(effects);
-            notice.onSent(node.now());
+            sendReadRound(effects);
+        } else if (!reads.isEmpty() && fastest.isRoundDue(node.now())) {
+            sendReadRound(effects);
         }
         if (replication.sendNew(effects)) {
             notice.onSent(node.now());
@@ -313,10 +317,22 @@ final class Leader implements Role {
 
     void onReadIndex(NodeId from, RaftMessage.ReadIndex request) {
         reads.addOf(from, request.bootCount(), request.id());
+        fastest.onFollowerRead();
+    }
+
+    private void sendReadRound(Effects<RaftMessage> effects) {
+        Collection<NodeId> recipients = fastest.beginRound(replication.peers(), node.now());
+        replication.sendEmpty(recipients, effects);
+        if (recipients.size() == replication.peers().size()) {
+            notice.onSent(node.now());
+        }
     }
 
     private void confirmReads(Effects<RaftMessage> effects) {
-        reads.confirmed(quorumOf(replication::ackedSequence, Long.MAX_VALUE), effects);
+        long round = quorumOf(replication::ackedSequence, Long.MAX_VALUE);
+        if (reads.confirmed(round, effects)) {
+            fastest.onConfirmed(replication.peers(), id -> replication.ackedSequence(id) >= round);
+        }
     }
 
     // ---- membership changes and stepping down ----

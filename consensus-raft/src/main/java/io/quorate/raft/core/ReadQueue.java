@@ -72,12 +72,16 @@ final class ReadQueue {
     /**
      * Releases the reads that wait for a heartbeat round up to {@code round}. A majority has
      * acknowledged that round, and so confirmed this node's leadership.
+     *
+     * @return whether any read was released
      */
-    void confirmed(long round, Effects<RaftMessage> effects) {
+    boolean confirmed(long round, Effects<RaftMessage> effects) {
+        int before = waiting.size();
         while (!waiting.isEmpty() && waiting.getFirst().round() <= round) {
             Read read = waiting.removeFirst();
             finish(read.origin(), true, read.index(), effects);
         }
+        return waiting.size() < before;
     }
 
     void expire(Effects<RaftMessage> effects) {

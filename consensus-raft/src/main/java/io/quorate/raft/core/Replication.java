@@ -10,8 +10,10 @@ import io.quorate.raft.core.Progress.State;
 import io.quorate.raft.core.RaftMessage.AppendEntries;
 import io.quorate.raft.core.RaftMessage.AppendEntriesReply;
 import io.quorate.runtime.Effects;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,10 @@ final class Replication {
     }
 
     // ---- the progress of peers ----
+
+    Collection<NodeId> peers() {
+        return peers.keySet();
+    }
 
     long matchIndex(NodeId peer) {
         Progress progress = peers.get(peer);
@@ -193,9 +199,11 @@ final class Replication {
         endRound();
     }
 
-    /** Sends each peer a message without entries, whose reply waits for no sync. */
-    void sendEmpty(Effects<RaftMessage> effects) {
-        peers.forEach((id, progress) -> sendEmpty(id, progress, effects));
+    /** Sends these peers a message without entries, whose reply waits for no sync. */
+    void sendEmpty(Collection<NodeId> recipients, Effects<RaftMessage> effects) {
+        for (NodeId id : recipients) {
+            sendEmpty(id, Objects.requireNonNull(peers.get(id)), effects);
+        }
         endRound();
     }
 

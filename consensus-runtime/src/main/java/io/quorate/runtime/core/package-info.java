@@ -10,6 +10,7 @@
  *       IdleTicks}.
  *   <li>Elections: {@link ElectionBackoff} lengthens the timeouts after failed ones. {@link
  *       Priority} and {@link TakeoverPause} decide which node should lead.
+ *   <li>Reads: {@link FastestQuorum} chooses whom a leader asks to confirm them.
  *   <li>Read leases: {@link LeaderLease}, {@link LeasePromise}, {@link LeaseSettings}.
  *   <li>The log: {@link SnapshotInterval} counts the positions between snapshots. {@link LogTail}
  *       and {@link CatchUpLog} keep entries for lagging peers.

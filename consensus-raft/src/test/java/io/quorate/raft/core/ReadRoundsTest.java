@@ -1,0 +1,73 @@
+package io.quorate.raft.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Which followers a leader of five nodes asks to confirm its reads. */
+class ReadRoundsTest {
+
+    private final RaftConfig usual = TestNode.config(false, false);
+    private final TestNode leader =
+            TestNode.of(
+                    5,
+                    new RaftConfig(
+                            new RaftConfig.Timing(10, 50, 100, 1_000),
+                            usual.elections(),
+                            usual.flow(),
+                            usual.retention()));
+
+    @BeforeEach
+    void confirmAReadThroughNodes4And5() {
+        leader.leadAndCommit().accept(4).accept(5).tick(3).forget().read(1);
+        assertThat(asked()).containsExactly(2, 3, 4, 5);
+        leader.accept(5).accept(4).accept(2).accept(3);
+        assertThat(leader.effects.reads).containsOnlyKeys(1L);
+        leader.forget();
+    }
+
+    private List<Integer> asked() {
+        return IntStream.rangeClosed(2, 5)
+                .filter(peer -> !leader.appendsTo(peer).isEmpty())
+                .boxed()
+                .toList();
+    }
+
+    @Test
+    void furtherReadsOfATickAskTheFastestMajorityAndWaitForAllOfIt() {
+        leader.read(2);
+        assertThat(asked()).containsExactly(4, 5);
+        assertThat(leader.accept(4).effects.reads).isEmpty();
+        assertThat(leader.accept(5).effects.reads).containsOnlyKeys(2L);
+
+        leader.forget().tick(1);
+        assertThat(asked()).isEmpty();
+        leader.read(3);
+        assertThat(asked()).containsExactly(2, 3, 4, 5);
+    }
+
+    @Test
+    void aSilentFollowerDelaysOneReadByOneTick() {
+        leader.read(2).accept(4).forget();
+        assertThat(leader.core.quietTicks()).isZero();
+        assertThat(leader.tick(1).accept(2).effects.reads).containsOnlyKeys(2L);
+
+        leader.forget().read(3);
+        assertThat(asked()).containsExactly(2, 4);
+    }
+
+    @Test
+    void aRoundThatAllHaveGotIsNotRepeated() {
+        leader.tick(1).read(2).forget().tick(2);
+        assertThat(asked()).isEmpty();
+    }
+
+    @Test
+    void aFollowerThatReadsGetsTheRound() {
+        leader.receive(2, new RaftMessage.ReadIndex(leader.raft.term(), 1, 7));
+        assertThat(asked()).contains(2);
+    }
+}
