@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Sends the leader's {@link Accept} messages to all other members. Each has a sequence number, so a
+ * Sends the leader's {@link Accept} messages to the other members. Each has a sequence number, so a
  * reply proves that its sender still followed this leader after the message was sent.
  */
 final class Broadcast {
@@ -97,13 +97,13 @@ final class Broadcast {
 
     /** Sends a heartbeat that confirms reads, to the {@link FastestQuorum}. */
     void sendReadRound(FastestQuorum fastest, long committed, Effects<PaxosMessage> effects) {
-        Collection<NodeId> recipients = fastest.beginRound(peers.ids(), clock.now());
-        if (recipients.size() == peers.ids().size()) {
-            send(committed, effects);
-        } else {
+        Collection<NodeId> recipients = fastest.beginRound(nextSeq(), peers.ids(), clock.now());
+        if (fastest.isPartial()) {
             seq++;
             Accept accept = accept(List.of(), committed);
             recipients.forEach(peer -> effects.send(peer, accept));
+        } else {
+            send(committed, effects);
         }
     }
 

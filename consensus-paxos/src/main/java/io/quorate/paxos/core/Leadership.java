@@ -279,7 +279,8 @@ final class Leadership {
 
     /** The number of upcoming ticks in which {@link #flush} has nothing to send. */
     long quietTicks(long now) {
-        return reads.needRound(broadcast.seq(), now + 1) ? 0 : broadcast.quietTicks();
+        boolean isRoundDueNextTick = reads.needRound(broadcast.seq(), now + 1);
+        return isRoundDueNextTick ? 0 : broadcast.quietTicks();
     }
 
     void heartbeat(Effects<PaxosMessage> effects) {

@@ -73,16 +73,18 @@ final class ReadRounds {
 
     /**
      * Whether the leader must send another message to confirm its leadership for waiting reads,
-     * given that its newest message has sequence number {@code seq}.
+     * given that its newest message has sequence number {@code seq}. A round that left peers out is
+     * repeated at the next tick.
      */
     boolean needRound(long seq, long now) {
-        return !rounds.isEmpty() && (rounds.getLast().seq() > seq || fastest.isRoundDue(now));
+        return !rounds.isEmpty() && (rounds.getLast().seq() > seq || fastest.isRepeatDue(now));
     }
 
     void release(LongPredicate isConfirmed, Peers peers, Release release) {
         while (!rounds.isEmpty() && isConfirmed.test(rounds.getFirst().seq())) {
             Round round = rounds.removeFirst();
-            fastest.onConfirmed(peers.ids(), peer -> peers.hasAcknowledged(peer, round.seq()));
+            fastest.onConfirmed(
+                    round.seq(), peers.ids(), peer -> peers.hasAcknowledged(peer, round.seq()));
             round.readers().forEach(reader -> release.release(reader, round.position()));
         }
     }

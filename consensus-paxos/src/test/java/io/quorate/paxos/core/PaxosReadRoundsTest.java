@@ -66,7 +66,7 @@ class PaxosReadRoundsTest {
     }
 
     @Test
-    void aSilentFollowerDelaysOneReadByOneTick() {
+    void aSilentFollowerDelaysAReadUntilTheNextTick() {
         read(2);
         assertThat(bench.core.quietTicks()).isZero();
         bench.tick(1);
@@ -74,7 +74,20 @@ class PaxosReadRoundsTest {
         acknowledge(N2);
         assertThat(bench.reads).containsKey(2L);
 
-        assertThat(read(3)).containsExactly(N2);
+        read(3);
+        acknowledge(N2);
+        assertThat(read(4)).containsExactly(N2);
+    }
+
+    @Test
+    void aPartialRoundIsNoCommitNotice() {
+        bench.propose(2, "x").sync();
+        asked();
+        bench.receive(N3, new Accepted(ballot, newestSeq, List.of(new Range(2, 2)), 0));
+        assertThat(read(3)).containsExactly(N3);
+        acknowledge(N3);
+        bench.tick(2);
+        assertThat(asked()).containsExactly(N2, N3);
     }
 
     @Test

@@ -285,7 +285,7 @@ final class Leader implements Role {
             reads.startRound(node.commitIndex(), replication.nextSequence());
             confirmReads(effects);
             sendReadRound(effects);
-        } else if (!reads.isEmpty() && fastest.isRoundDue(node.now())) {
+        } else if (!reads.isEmpty() && fastest.isRepeatDue(node.now())) {
             sendReadRound(effects);
         }
         if (replication.sendNew(effects)) {
@@ -321,9 +321,10 @@ final class Leader implements Role {
     }
 
     private void sendReadRound(Effects<RaftMessage> effects) {
-        Collection<NodeId> recipients = fastest.beginRound(replication.peers(), node.now());
+        Collection<NodeId> recipients =
+                fastest.beginRound(replication.nextSequence(), replication.peers(), node.now());
         replication.sendEmpty(recipients, effects);
-        if (recipients.size() == replication.peers().size()) {
+        if (!fastest.isPartial()) {
             notice.onSent(node.now());
         }
     }
@@ -331,7 +332,8 @@ final class Leader implements Role {
     private void confirmReads(Effects<RaftMessage> effects) {
         long round = quorumOf(replication::ackedSequence, Long.MAX_VALUE);
         if (reads.confirmed(round, effects)) {
-            fastest.onConfirmed(replication.peers(), id -> replication.ackedSequence(id) >= round);
+            fastest.onConfirmed(
+                    round, replication.peers(), id -> replication.ackedSequence(id) >= round);
         }
     }
 

@@ -2,6 +2,7 @@ package io.quorate.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.raft.core.RaftMessage.AppendEntries;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,13 +51,37 @@ class ReadRoundsTest {
     }
 
     @Test
-    void aSilentFollowerDelaysOneReadByOneTick() {
+    void aSilentFollowerDelaysAReadUntilTheNextTick() {
         leader.read(2).accept(4).forget();
         assertThat(leader.core.quietTicks()).isZero();
         assertThat(leader.tick(1).accept(2).effects.reads).containsOnlyKeys(2L);
 
-        leader.forget().read(3);
+        leader.read(3).accept(2).accept(4).forget().read(4);
         assertThat(asked()).containsExactly(2, 4);
+    }
+
+    @Test
+    void repliesThatTakeLongerThanATickLeaveNobodyOut() {
+        leader.tick(1).read(2);
+        AppendEntries round = leader.lastAppendTo(4);
+        leader.tick(1)
+                .read(3)
+                .receive(4, TestNode.success(round))
+                .receive(5, TestNode.success(round));
+        assertThat(leader.effects.reads).containsOnlyKeys(2L);
+
+        leader.forget().read(4);
+        assertThat(asked()).containsExactly(2, 3, 4, 5);
+    }
+
+    @Test
+    void aPartialRoundIsNoCommitNotice() {
+        leader.propose(2, "first").durable().accept(4).accept(5);
+        leader.propose(3, "second").durable().accept(4).accept(5);
+        long committed = leader.raft.commitIndex();
+        leader.read(4).accept(4).accept(5);
+        assertThat(leader.lastAppendTo(2).leaderCommit()).isLessThan(committed);
+        assertThat(leader.tick(2).lastAppendTo(2).leaderCommit()).isEqualTo(committed);
     }
 
     @Test

@@ -1,57 +1,69 @@
 package io.quorate.runtime.core;
 
 import io.quorate.api.NodeId;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Internal. Chooses the peers that get a leader's round of messages for reads. A quorum's replies
- * confirm the reads, so most rounds go only to the peers whose replies last did so. The first round
- * of each tick goes to all peers, which shows who is fastest now. The choice has no part in safety:
- * the leader still counts the replies.
+ * Internal. Chooses the peers that get a leader's round of messages for reads. In each tick, rounds
+ * go to all peers until one of them is confirmed, and then only to the peers that confirmed it. So
+ * rare reads, and reads over links that take longer than a tick, always ask all. The choice has no
+ * part in safety: the leader still counts the replies.
  *
- * <p>Invariant: no read waits longer than a tick for a round that goes to all peers.
+ * <p>Invariant: a read that still waits at the next tick gets a round that goes to all peers.
  *
  * @hidden
  */
 public final class FastestQuorum {
 
-    private final List<NodeId> fastest = new ArrayList<>();
-    private long fullRoundTick = -1;
-    private boolean isFullRoundWanted;
-    private boolean wasPartial;
+    /** The tick of the newest round, and the number of that tick's first round. */
+    private long tick = -1;
 
-    /** Called when reads are confirmed, with the peers that have acknowledged their round. */
-    public void onConfirmed(Collection<NodeId> peers, Predicate<NodeId> hasAcknowledged) {
-        fastest.clear();
-        for (NodeId peer : peers) {
-            if (hasAcknowledged.test(peer)) {
-                fastest.add(peer);
-            }
+    private long firstRound;
+
+    /** Empty until a round of {@link #tick} is confirmed. */
+    private List<NodeId> fastest = List.of();
+
+    private boolean hasFollowerRead;
+    private boolean isPartial;
+
+    /** Begins the round with this number, and returns its recipients among {@code peers}. */
+    public Collection<NodeId> beginRound(long round, Collection<NodeId> peers, long nowTick) {
+        if (nowTick != tick) {
+            tick = nowTick;
+            firstRound = round;
+            fastest = List.of();
+        }
+        isPartial =
+                !hasFollowerRead
+                        && !fastest.isEmpty()
+                        && fastest.size() < peers.size()
+                        && peers.containsAll(fastest);
+        hasFollowerRead = false;
+        return isPartial ? fastest : peers;
+    }
+
+    /** Whether the newest round has left peers out. */
+    public boolean isPartial() {
+        return isPartial;
+    }
+
+    /** Whether reads that still wait at this tick need another round. */
+    public boolean isRepeatDue(long nowTick) {
+        return isPartial && nowTick > tick;
+    }
+
+    /** Called when a quorum has acknowledged a round that reads waited for. */
+    public void onConfirmed(
+            long round, Collection<NodeId> peers, Predicate<NodeId> hasAcknowledged) {
+        if (fastest.isEmpty() && round >= firstRound) {
+            fastest = peers.stream().filter(hasAcknowledged).toList();
         }
     }
 
     /** Called for a follower's read, which needs the commit position that the round carries. */
     public void onFollowerRead() {
-        isFullRoundWanted = true;
-    }
-
-    /** Begins a round, and returns its recipients among {@code peers}. */
-    public Collection<NodeId> beginRound(Collection<NodeId> peers, long nowTick) {
-        wasPartial =
-                nowTick == fullRoundTick
-                        && !isFullRoundWanted
-                        && !fastest.isEmpty()
-                        && peers.containsAll(fastest);
-        fullRoundTick = nowTick;
-        isFullRoundWanted = false;
-        return wasPartial ? fastest : peers;
-    }
-
-    /** Whether reads that still wait need another round, since theirs has left peers out. */
-    public boolean isRoundDue(long nowTick) {
-        return wasPartial && nowTick > fullRoundTick;
+        hasFollowerRead = true;
     }
 }

@@ -80,8 +80,8 @@ final class CoreLoop<M> implements Loop<M> {
     private final HostMessageRouter hostMessages;
 
     /**
-     * How many ticks the loop may always postpone, even if the core allows fewer. On a node with
-     * many groups, a timer for every tick of every group would cost more than processing the ticks.
+     * How many ticks the loop may postpone, even if the core allows fewer. On a node with many
+     * groups, a timer for every tick of every group would cost more than processing the ticks.
      */
     private final int quietTicksMin;
 
@@ -396,7 +396,7 @@ final class CoreLoop<M> implements Loop<M> {
             probes.endBatch(board.core());
             sleep.endBatch();
             stalls.endBatch(sleep);
-            ticks.sleep(Math.max(quietTicksMin, quietTicks()));
+            ticks.sleep(quietTicks());
         }
     }
 
@@ -461,10 +461,12 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     private long quietTicks() {
-        return requests.isEmpty()
-                ? Math.min(
-                        core.quietTicks(), Math.min(handshake.quietTicks(), failOver.quietTicks()))
-                : 0;
+        if (requests.isEmpty()) {
+            long ofHost = Math.min(handshake.quietTicks(), failOver.quietTicks());
+            return Math.max(quietTicksMin, Math.min(core.quietTicks(), ofHost));
+        }
+        // A leader may have asked only some peers about its reads, and ask the rest at a tick.
+        return requests.hasReads() && board.core().leading() ? 0 : quietTicksMin;
     }
 
     /**

@@ -278,6 +278,10 @@ final class OpenRequests<M> implements RequestEffect.Handler {
         return proposals.isEmpty() && reads.isEmpty() && operations.isEmpty();
     }
 
+    boolean hasReads() {
+        return !reads.isEmpty();
+    }
+
     /**
      * Fails all requests.
      *

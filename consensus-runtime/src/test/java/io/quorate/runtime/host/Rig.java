@@ -7,6 +7,7 @@ import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineEvent;
+import io.quorate.api.EngineHost;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
@@ -73,6 +74,10 @@ final class Rig implements AutoCloseable {
     }
 
     Rig(NodeId self) {
+        this(self, Optional.empty());
+    }
+
+    Rig(NodeId self, Optional<EngineHost> host) {
         this.self = self;
         MemoryStorageProvider memory = new MemoryStorageProvider();
         Settings none = Settings.defaults(memory);
@@ -104,7 +109,8 @@ final class Rig implements AutoCloseable {
                         journal,
                         LIMITS,
                         none,
-                        1);
+                        1,
+                        host);
         this.engine = ReplicaEngine.onLanes(spec, context, lanes);
         engine.addListener(events::add);
     }

@@ -115,7 +115,7 @@ record PlantedBug(String name, String file, String right, String wrong, Mix mix)
                     .is("effects.release(log.baseLsn() + 15);"),
             bug("reads are answered without asking anybody", "Leader")
                     .in(Mix.DEPOSED)
-                    .was("reads.confirmed(quorumOf(replication::ackedSequence, Long.MAX_VALUE)")
+                    .was("reads.confirmed(round")
                     .is("reads.confirmed(Long.MAX_VALUE"),
             bug("replies to older messages confirm reads", "Leader")
                     .in(Mix.DEPOSED)
