@@ -119,8 +119,8 @@ record PlantedBug(String name, String file, String right, String wrong, Mix mix)
                     .is("reads.confirmed(Long.MAX_VALUE"),
             bug("replies to older messages confirm reads", "Leader")
                     .in(Mix.DEPOSED)
-                    .was("replication.nextSequence()")
-                    .is("0"),
+                    .was("node.commitIndex(), replication.nextSequence()")
+                    .is("node.commitIndex(), 0"),
             bug("a refusal of an older term answers a newer leader", "Receiver")
                     .in(Mix.OUTDATED)
                     .was("append.prevLogIndex(), 0, 0, 0, 0, 0, 0)")
