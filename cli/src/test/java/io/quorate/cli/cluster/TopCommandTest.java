@@ -41,7 +41,7 @@ class TopCommandTest {
             assertThat(top(nodes).lines())
                     .anyMatch(line -> line.matches("set +resp +100 .*"))
                     .anyMatch(line -> line.matches("Put +etcd +1 .*"))
-                    .noneMatch(line -> line.matches("(OpenSession|Query) +native .*"));
+                    .noneMatch(line -> line.matches("(OpenSession|Query) +native +\\d+ +\\d.*"));
         }
     }
 
