@@ -69,6 +69,16 @@ public interface ProtocolCore<M> extends Input.Handler<M> {
     }
 
     /**
+     * Internal. Whether a request may be waiting for the next tick. A node with many groups, which
+     * otherwise postpones ticks beyond {@link #quietTicks}, then delivers it on time.
+     *
+     * @hidden
+     */
+    default boolean isNextTickUrgent() {
+        return false;
+    }
+
+    /**
      * The shortest election timeout, in ticks; 0 if the core must never be put to sleep. It is the
      * configured one at first, and may grow with {@link Input.RoundTrip}.
      */

@@ -22,6 +22,7 @@ final class Broadcast {
     private final Peers peers;
     private final Clock clock;
     private final CommitNotice notice;
+    private final FastestQuorum fastest = new FastestQuorum();
     private long seq;
     private long announced;
 
@@ -93,10 +94,11 @@ final class Broadcast {
     /** Sends a heartbeat: no values, only the position up to which all slots are chosen. */
     void send(long committed, Effects<PaxosMessage> effects) {
         sendBatch(List.of(), committed, effects);
+        fastest.onHeartbeat();
     }
 
     /** Sends a heartbeat that confirms reads, to the {@link FastestQuorum}. */
-    void sendReadRound(FastestQuorum fastest, long committed, Effects<PaxosMessage> effects) {
+    void sendReadRound(long committed, Effects<PaxosMessage> effects) {
         Collection<NodeId> recipients = fastest.beginRound(nextSeq(), peers.ids(), clock.now());
         if (fastest.isPartial()) {
             seq++;
@@ -105,6 +107,22 @@ final class Broadcast {
         } else {
             send(committed, effects);
         }
+    }
+
+    boolean isReadRoundPartial() {
+        return fastest.isPartial();
+    }
+
+    boolean isReadRoundRepeatDue() {
+        return fastest.isRepeatDue(clock.now());
+    }
+
+    void onReadsConfirmed(long round) {
+        fastest.onConfirmed(round, peers.ids(), peer -> peers.hasAcknowledged(peer, round));
+    }
+
+    void onFollowerRead() {
+        fastest.onFollowerRead();
     }
 
     /** Sends values in batches, and records in {@code flights} which message carried each. */

@@ -256,10 +256,11 @@ final class Leadership {
      * get a heartbeat of their own, whose reply waits for no sync. So does a commit position that
      * no value announces in time.
      */
-    void flush(Acceptor acceptor, long now, Effects<PaxosMessage> effects) {
+    void flush(Acceptor acceptor, Effects<PaxosMessage> effects) {
         broadcast.onCommitted(committed());
-        if (reads.needRound(broadcast.seq(), now)) {
-            broadcast.sendReadRound(reads.fastest(), committed(), effects);
+        if (reads.needRound(broadcast.seq())
+                || (!reads.isEmpty() && broadcast.isReadRoundRepeatDue())) {
+            broadcast.sendReadRound(committed(), effects);
         }
         if (!unsent.isEmpty()) {
             List<Item> items = unsent;
@@ -278,9 +279,13 @@ final class Leadership {
     }
 
     /** The number of upcoming ticks in which {@link #flush} has nothing to send. */
-    long quietTicks(long now) {
-        boolean isRoundDueNextTick = reads.needRound(broadcast.seq(), now + 1);
-        return isRoundDueNextTick ? 0 : broadcast.quietTicks();
+    long quietTicks() {
+        return isNextTickUrgent() ? 0 : broadcast.quietTicks();
+    }
+
+    /** Whether the next tick repeats a round for reads that left peers out. */
+    boolean isNextTickUrgent() {
+        return !reads.isEmpty() && broadcast.isReadRoundPartial();
     }
 
     void heartbeat(Effects<PaxosMessage> effects) {
@@ -377,6 +382,13 @@ final class Leadership {
         return peers.wantedFrom(now, ticks);
     }
 
+    void addRead(ReadRounds.Reader reader) {
+        reads.add(reader);
+        if (reader.requester().isPresent()) {
+            broadcast.onFollowerRead();
+        }
+    }
+
     /**
      * Assigns the read index to the waiting reads. They are released once a quorum has acknowledged
      * the next round of messages, which confirms that this node still leads.
@@ -388,7 +400,7 @@ final class Leadership {
     }
 
     void releaseReads(ReadRounds.Release release) {
-        reads.release(this::isConfirmed, peers, release);
+        reads.release(this::isConfirmed, broadcast::onReadsConfirmed, release);
     }
 
     private boolean isConfirmed(long neededSeq) {

@@ -162,6 +162,11 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
         return waits() ? 0 : roles.quietTicks();
     }
 
+    @Override
+    public boolean isNextTickUrgent() {
+        return roles.isNextTickUrgent();
+    }
+
     private boolean waits() {
         return transfer.isRunning() || catchUp.isInProgress() || !reads.isEmpty();
     }

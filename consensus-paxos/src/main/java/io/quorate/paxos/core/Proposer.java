@@ -192,7 +192,7 @@ final class Proposer {
         int heartbeat = pace.intervalTicks(now);
         return isChanging()
                 ? 0
-                : Math.min(heartbeat - 1 - now % heartbeat, leadership.quietTicks(now));
+                : Math.min(heartbeat - 1 - now % heartbeat, leadership.quietTicks());
     }
 
     /** Whether the ballot, the leader or the members are about to change. */
@@ -286,7 +286,7 @@ final class Proposer {
             leadership.announcePromptly();
         }
         leadership.startReads(learner.decided());
-        leadership.flush(node.acceptor(), node.clock().now(), effects);
+        leadership.flush(node.acceptor(), effects);
         leadership.countOwn(node.acceptor());
         learner.observeDecided(leadership.committed());
         // A learner may stay behind for as long as its state machine or its disk is stalled.

@@ -3,11 +3,11 @@ package io.quorate.paxos.core;
 import static io.quorate.runtime.Invariant.check;
 
 import io.quorate.api.NodeId;
-import io.quorate.runtime.core.FastestQuorum;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
 /**
@@ -36,17 +36,9 @@ final class ReadRounds {
 
     private List<Reader> waiting = new ArrayList<>();
     private final ArrayDeque<Round> rounds = new ArrayDeque<>();
-    private final FastestQuorum fastest = new FastestQuorum();
-
-    FastestQuorum fastest() {
-        return fastest;
-    }
 
     void add(Reader reader) {
         waiting.add(reader);
-        if (reader.requester().isPresent()) {
-            fastest.onFollowerRead();
-        }
     }
 
     boolean isEmpty() {
@@ -73,18 +65,19 @@ final class ReadRounds {
 
     /**
      * Whether the leader must send another message to confirm its leadership for waiting reads,
-     * given that its newest message has sequence number {@code seq}. A round that left peers out is
-     * repeated at the next tick.
+     * given that its newest message has sequence number {@code seq}.
      */
-    boolean needRound(long seq, long now) {
-        return !rounds.isEmpty() && (rounds.getLast().seq() > seq || fastest.isRepeatDue(now));
+    boolean needRound(long seq) {
+        return !rounds.isEmpty() && rounds.getLast().seq() > seq;
     }
 
-    void release(LongPredicate isConfirmed, Peers peers, Release release) {
+    /**
+     * @param onConfirmed receives the sequence number of each released round
+     */
+    void release(LongPredicate isConfirmed, LongConsumer onConfirmed, Release release) {
         while (!rounds.isEmpty() && isConfirmed.test(rounds.getFirst().seq())) {
             Round round = rounds.removeFirst();
-            fastest.onConfirmed(
-                    round.seq(), peers.ids(), peer -> peers.hasAcknowledged(peer, round.seq()));
+            onConfirmed.accept(round.seq());
             round.readers().forEach(reader -> release.release(reader, round.position()));
         }
     }

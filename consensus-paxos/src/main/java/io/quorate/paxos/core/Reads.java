@@ -74,7 +74,7 @@ final class Reads {
     private void readFromLeader(long id, Effects<PaxosMessage> effects) {
         Leadership leading = leader.own().orElse(null);
         if (leading != null) {
-            leading.reads().add(new ReadRounds.Reader(id, Optional.empty(), bootId));
+            leading.addRead(new ReadRounds.Reader(id, Optional.empty(), bootId));
         } else if (leader.id().isPresent() && leader.isActive()) {
             peerReads.askedLeader(id, clock.now() + 2L * node.contactTicks());
             effects.send(leader.id().get(), new ReadIndex(bootId, id));
@@ -102,7 +102,7 @@ final class Reads {
         if (leading == null) {
             finish(reader, -1, effects);
         } else {
-            leading.reads().add(reader);
+            leading.addRead(reader);
         }
     }
 

@@ -235,6 +235,10 @@ final class Roles {
         return proposer != null ? proposer.quietTicks() : timer.quietTicks();
     }
 
+    boolean isNextTickUrgent() {
+        return proposer != null && proposer.leadership().isNextTickUrgent();
+    }
+
     // ---- hints of the host ----
 
     void onPeerAlive(NodeId peer) {

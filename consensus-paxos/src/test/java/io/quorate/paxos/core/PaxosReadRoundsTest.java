@@ -59,6 +59,7 @@ class PaxosReadRoundsTest {
         assertThat(bench.reads).doesNotContainKey(2L);
         acknowledge(N3);
         assertThat(bench.reads).containsKey(2L);
+        assertThat(bench.core.isNextTickUrgent()).isFalse();
 
         bench.tick(1);
         assertThat(asked()).isEmpty();
@@ -69,6 +70,7 @@ class PaxosReadRoundsTest {
     void aSilentFollowerDelaysAReadUntilTheNextTick() {
         read(2);
         assertThat(bench.core.quietTicks()).isZero();
+        assertThat(bench.core.isNextTickUrgent()).isTrue();
         bench.tick(1);
         assertThat(asked()).containsExactly(N2, N3);
         acknowledge(N2);
@@ -94,8 +96,21 @@ class PaxosReadRoundsTest {
     void aRoundThatAllHaveGotIsNotRepeated() {
         bench.tick(1);
         read(2);
+        assertThat(bench.core.isNextTickUrgent()).isFalse();
         bench.tick(2);
         assertThat(asked()).isEmpty();
+    }
+
+    @Test
+    void aHeartbeatStandsInForTheRepeat() {
+        bench.tick(CONFIG.heartbeatTicks() - 1);
+        read(2);
+        acknowledge(N3);
+        assertThat(read(3)).containsExactly(N3);
+        bench.tick(1);
+        assertThat(asked()).containsExactly(N2, N3);
+        acknowledge(N2);
+        assertThat(bench.reads).containsKey(3L);
     }
 
     @Test

@@ -148,6 +148,7 @@ final class Leader implements Role {
     private void heartbeat(Effects<RaftMessage> effects) {
         replication.heartbeat(effects);
         notice.onSent(node.now());
+        fastest.onHeartbeat();
     }
 
     @Override
@@ -159,6 +160,11 @@ final class Leader implements Role {
     public long quietTicks() {
         long untilHeartbeat = (long) pace.intervalTicks(node.now()) - sinceHeartbeatTicks;
         return hasOpenRequests() ? 0 : Math.min(untilHeartbeat - 1, notice.quietTicks(node.now()));
+    }
+
+    @Override
+    public boolean isNextTickUrgent() {
+        return !reads.isEmpty() && fastest.isPartial();
     }
 
     @Override

@@ -100,6 +100,11 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
         return waits() ? 0 : Math.max(0, node.role().quietTicks());
     }
 
+    @Override
+    public boolean isNextTickUrgent() {
+        return node.role().isNextTickUrgent();
+    }
+
     private boolean waits() {
         return !journal.isDurable(journal.newestLsn()) || node.transferOutcome().isAwaited();
     }

@@ -29,6 +29,11 @@ sealed interface Role permits Follower, Candidate, Leader {
         return 0;
     }
 
+    /** Whether the next tick repeats a round for reads that left peers out. */
+    default boolean isNextTickUrgent() {
+        return false;
+    }
+
     /** Whether requests or entries are in flight. */
     default boolean hasWork() {
         return false;

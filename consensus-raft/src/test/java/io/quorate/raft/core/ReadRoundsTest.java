@@ -44,6 +44,7 @@ class ReadRoundsTest {
         assertThat(leader.accept(4).effects.reads).isEmpty();
         assertThat(leader.accept(5).effects.reads).containsOnlyKeys(2L);
 
+        assertThat(leader.core.isNextTickUrgent()).isFalse();
         leader.forget().tick(1);
         assertThat(asked()).isEmpty();
         leader.read(3);
@@ -54,6 +55,7 @@ class ReadRoundsTest {
     void aSilentFollowerDelaysAReadUntilTheNextTick() {
         leader.read(2).accept(4).forget();
         assertThat(leader.core.quietTicks()).isZero();
+        assertThat(leader.core.isNextTickUrgent()).isTrue();
         assertThat(leader.tick(1).accept(2).effects.reads).containsOnlyKeys(2L);
 
         leader.read(3).accept(2).accept(4).forget().read(4);
@@ -86,8 +88,17 @@ class ReadRoundsTest {
 
     @Test
     void aRoundThatAllHaveGotIsNotRepeated() {
-        leader.tick(1).read(2).forget().tick(2);
+        assertThat(leader.tick(1).read(2).core.isNextTickUrgent()).isFalse();
+        leader.forget().tick(2);
         assertThat(asked()).isEmpty();
+    }
+
+    @Test
+    void aHeartbeatStandsInForTheRepeat() {
+        leader.tick(6).read(2).accept(4).accept(5).forget().read(3);
+        assertThat(asked()).containsExactly(4, 5);
+        assertThat(leader.forget().tick(1).appendsTo(2)).hasSize(1);
+        assertThat(leader.accept(2).accept(3).effects.reads).containsOnlyKeys(3L);
     }
 
     @Test

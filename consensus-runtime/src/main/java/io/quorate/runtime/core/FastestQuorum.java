@@ -44,7 +44,7 @@ public final class FastestQuorum {
         return isPartial ? fastest : peers;
     }
 
-    /** Whether the newest round has left peers out. */
+    /** Whether the newest round has left peers out, and has not been repeated. */
     public boolean isPartial() {
         return isPartial;
     }
@@ -60,6 +60,11 @@ public final class FastestQuorum {
         if (fastest.isEmpty() && round >= firstRound) {
             fastest = peers.stream().filter(hasAcknowledged).toList();
         }
+    }
+
+    /** Called for a heartbeat, which goes to all peers, and so repeats a partial round. */
+    public void onHeartbeat() {
+        isPartial = false;
     }
 
     /** Called for a follower's read, which needs the commit position that the round carries. */

@@ -461,12 +461,14 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     private long quietTicks() {
-        if (requests.isEmpty()) {
-            long ofHost = Math.min(handshake.quietTicks(), failOver.quietTicks());
-            return Math.max(quietTicksMin, Math.min(core.quietTicks(), ofHost));
+        if (core.isNextTickUrgent()) {
+            return 0;
         }
-        // A leader may have asked only some peers about its reads, and ask the rest at a tick.
-        return requests.hasReads() && board.core().leading() ? 0 : quietTicksMin;
+        if (!requests.isEmpty()) {
+            return quietTicksMin;
+        }
+        long ofHost = Math.min(handshake.quietTicks(), failOver.quietTicks());
+        return Math.max(quietTicksMin, Math.min(core.quietTicks(), ofHost));
     }
 
     /**

@@ -278,10 +278,6 @@ final class OpenRequests<M> implements RequestEffect.Handler {
         return proposals.isEmpty() && reads.isEmpty() && operations.isEmpty();
     }
 
-    boolean hasReads() {
-        return !reads.isEmpty();
-    }
-
     /**
      * Fails all requests.
      *

@@ -40,7 +40,16 @@ class HostedTicksTest {
     }
 
     @Test
-    void anOpenReadGetsTheNextTickOnTime() {
+    void anOpenReadAloneNeedsNoTimer() {
+        rig.engine.read(ReadMode.LINEARIZABLE);
+        rig.lanes.runAll();
+        rig.lanes.pass(5 * Rig.TICK.toNanos());
+        assertThat(ticks).isZero();
+    }
+
+    @Test
+    void anUrgentTickComesOnTime() {
+        rig.core().isNextTickUrgent = true;
         rig.engine.read(ReadMode.LINEARIZABLE);
         rig.lanes.runAll();
         rig.lanes.pass(Rig.TICK.toNanos());

@@ -37,6 +37,7 @@ final class ScriptedCore implements ProtocolCore<String> {
     Optional<NodeId> leader = Optional.empty();
     long epoch = 1;
     int electionTicks;
+    boolean isNextTickUrgent;
 
     private final CoreContext context;
 
@@ -84,6 +85,11 @@ final class ScriptedCore implements ProtocolCore<String> {
     public CoreStatus status() {
         return new CoreStatus(
                 role, leading, leader, epoch, decided, context.initialMembers(), peers);
+    }
+
+    @Override
+    public boolean isNextTickUrgent() {
+        return isNextTickUrgent;
     }
 
     @Override

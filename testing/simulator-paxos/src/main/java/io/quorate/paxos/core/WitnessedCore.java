@@ -207,6 +207,11 @@ public class WitnessedCore implements ProtocolCore<PaxosMessage> {
     }
 
     @Override
+    public boolean isNextTickUrgent() {
+        return core.isNextTickUrgent();
+    }
+
+    @Override
     public int electionTicks() {
         return core.electionTicks();
     }

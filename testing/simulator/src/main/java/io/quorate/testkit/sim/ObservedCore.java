@@ -91,6 +91,11 @@ final class ObservedCore<M> implements ProtocolCore<M> {
     }
 
     @Override
+    public boolean isNextTickUrgent() {
+        return core.isNextTickUrgent();
+    }
+
+    @Override
     public int electionTicks() {
         return core.electionTicks();
     }
