@@ -46,9 +46,8 @@ public final class KvCommandCodec {
     private record Encoder(KvCommand command) implements KvCommand.Action.Handler<Bytes> {
         @Override
         public Bytes onWrite(KvCommand.Write write) {
-            Bytes operation = KvOperationCodec.encode(write.operation());
-            byte[] array = allocate(command, operation.size());
-            operation.copyTo(header(array, WRITE, command));
+            byte[] array = KvOperationCodec.encodeAfter(headerBytes(command), write.operation());
+            header(array, WRITE, command);
             return Bytes.wrap(array);
         }
 
@@ -92,7 +91,11 @@ public final class KvCommandCodec {
     }
 
     private static byte[] allocate(KvCommand command, int bodyBytes) {
-        return new byte[11 + (command.session().isPresent() ? 24 : 0) + bodyBytes];
+        return new byte[headerBytes(command) + bodyBytes];
+    }
+
+    private static int headerBytes(KvCommand command) {
+        return 11 + (command.session().isPresent() ? 24 : 0);
     }
 
     private static ByteBuffer header(byte[] array, byte tag, KvCommand command) {
@@ -139,9 +142,10 @@ public final class KvCommandCodec {
                         ? Optional.of(new SessionCall(in.getLong(), in.getLong(), in.getLong()))
                         : Optional.empty();
         if (tag == WRITE) {
-            Bytes rest = bytes.slice(in.position(), bytes.size());
             return new KvCommand(
-                    new KvCommand.Write(KvOperationCodec.decode(rest)), session, timeMillis);
+                    new KvCommand.Write(KvOperationCodec.decodeRest(bytes, in)),
+                    session,
+                    timeMillis);
         }
         KvCommand.Action action = action(tag, in);
         if (in.hasRemaining()) {

@@ -22,43 +22,51 @@ public final class KvOperationCodec {
     private static final byte CREATE = 3;
     private static final byte DROP = 4;
 
+    /** Stands for malformed UTF-8 in a decoded text, but is also a valid character. */
+    private static final char REPLACEMENT = 0xFFFD;
+
     private KvOperationCodec() {}
 
     public static Bytes encode(KvOperation operation) {
-        return operation.dispatch(OPERATIONS);
+        return Bytes.wrap(encodeAfter(0, operation));
     }
 
-    private static final KvOperation.Handler<Bytes> OPERATIONS =
-            new KvOperation.Handler<>() {
-                @Override
-                public Bytes onPut(KvOperation.Put put) {
-                    return encode(PUT, put.columnFamily(), put.key(), put.value());
-                }
+    /** Encodes an operation behind room for a header, which saves a copy of its value. */
+    static byte[] encodeAfter(int headerBytes, KvOperation operation) {
+        return operation.dispatch(new Encoder(headerBytes));
+    }
 
-                @Override
-                public Bytes onDelete(KvOperation.Delete delete) {
-                    return encode(DELETE, delete.columnFamily(), delete.key(), Bytes.EMPTY);
-                }
+    private record Encoder(int headerBytes) implements KvOperation.Handler<byte[]> {
+        @Override
+        public byte[] onPut(KvOperation.Put put) {
+            return encode(PUT, put.columnFamily(), put.key(), put.value());
+        }
 
-                @Override
-                public Bytes onCreateColumnFamily(KvOperation.CreateColumnFamily create) {
-                    return encode(CREATE, create.columnFamily(), Bytes.EMPTY, Bytes.EMPTY);
-                }
+        @Override
+        public byte[] onDelete(KvOperation.Delete delete) {
+            return encode(DELETE, delete.columnFamily(), delete.key(), Bytes.EMPTY);
+        }
 
-                @Override
-                public Bytes onDropColumnFamily(KvOperation.DropColumnFamily drop) {
-                    return encode(DROP, drop.columnFamily(), Bytes.EMPTY, Bytes.EMPTY);
-                }
-            };
+        @Override
+        public byte[] onCreateColumnFamily(KvOperation.CreateColumnFamily create) {
+            return encode(CREATE, create.columnFamily(), Bytes.EMPTY, Bytes.EMPTY);
+        }
 
-    private static Bytes encode(byte tag, String columnFamily, Bytes key, Bytes value) {
-        byte[] family = columnFamily.getBytes(StandardCharsets.UTF_8);
-        byte[] array = new byte[2 + 4 + family.length + 4 + key.size() + value.size()];
-        ByteBuffer out = ByteBuffer.wrap(array);
-        out.put(VERSION).put(tag).putInt(family.length).put(family).putInt(key.size());
-        key.copyTo(out);
-        value.copyTo(out);
-        return Bytes.wrap(array);
+        @Override
+        public byte[] onDropColumnFamily(KvOperation.DropColumnFamily drop) {
+            return encode(DROP, drop.columnFamily(), Bytes.EMPTY, Bytes.EMPTY);
+        }
+
+        private byte[] encode(byte tag, String columnFamily, Bytes key, Bytes value) {
+            byte[] family = columnFamily.getBytes(StandardCharsets.UTF_8);
+            int size = 2 + 4 + family.length + 4 + key.size() + value.size();
+            byte[] array = new byte[headerBytes + size];
+            ByteBuffer out = ByteBuffer.wrap(array, headerBytes, size);
+            out.put(VERSION).put(tag).putInt(family.length).put(family).putInt(key.size());
+            key.copyTo(out);
+            value.copyTo(out);
+            return array;
+        }
     }
 
     /**
@@ -68,7 +76,12 @@ public final class KvOperationCodec {
      * @throws IllegalArgumentException if the operation is malformed
      */
     public static KvOperation decode(Bytes bytes) {
-        ByteBuffer in = bytes.asByteBuffer();
+        return decodeRest(bytes, bytes.asByteBuffer());
+    }
+
+    /** As {@link #decode}, for what remains of {@code in}, which is a view of {@code bytes}. */
+    static KvOperation decodeRest(Bytes bytes, ByteBuffer in) {
+        int size = in.remaining();
         try {
             byte tag = tag(in);
             if (tag < PUT || tag > DROP) {
@@ -80,14 +93,15 @@ public final class KvOperationCodec {
             return operation(tag, family, key, value);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException(
-                    "an operation of " + bytes.size() + " bytes is cut short", e);
+                    "an operation of " + size + " bytes is cut short", e);
         }
     }
 
     /** Decodes the name of a column family, and refuses invalid UTF-8. */
     static String family(byte[] utf8) {
         String family = new String(utf8, StandardCharsets.UTF_8);
-        if (!Arrays.equals(family.getBytes(StandardCharsets.UTF_8), utf8)) {
+        if (family.indexOf(REPLACEMENT) >= 0
+                && !Arrays.equals(family.getBytes(StandardCharsets.UTF_8), utf8)) {
             throw new IllegalArgumentException("the name of a column family is no UTF-8");
         }
         return family;

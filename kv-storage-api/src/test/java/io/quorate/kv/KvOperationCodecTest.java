@@ -54,6 +54,19 @@ class KvOperationCodecTest {
         decodesOrRefuses(KvOperationCodec::decodeOutcome, bytes);
     }
 
+    @Test
+    void aReplacementCharacterInANameIsValidButMalformedUtf8IsNot() {
+        KvOperation drop = new KvOperation.DropColumnFamily("a" + (char) 0xFFFD);
+        Bytes encoded = KvOperationCodec.encode(drop);
+        assertThat(KvOperationCodec.decode(encoded)).isEqualTo(drop);
+
+        byte[] malformed = encoded.toByteArray();
+        malformed[2 + Integer.BYTES] = (byte) 0xC3;
+        assertThatThrownBy(() -> KvOperationCodec.decode(Bytes.wrap(malformed)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("no UTF-8");
+    }
+
     static Stream<KvOperation> samples() {
         return Stream.of(
                 new KvOperation.Put("users", Bytes.utf8("key"), Bytes.utf8("value")),
