@@ -82,7 +82,11 @@ final class Transactions {
 
         private KvOutcome set(String family, Bytes key, Optional<Bytes> value) {
             removeDeadline(family, key, changes);
-            return write(version, Map.of(new QualifiedKey(family, key), value), List.of(), changes);
+            WrittenKey written = written(family, key);
+            Image image = setKey(written, value, changes);
+            VersionRecord record = new VersionRecord(List.of(written), List.of(), image.weight());
+            history.add(version, record, List.of(image.bytes()), changes);
+            return new KvOutcome.Done(version);
         }
 
         @Override
@@ -123,7 +127,9 @@ final class Transactions {
         for (Map.Entry<QualifiedKey, Optional<Bytes>> entry : values.entrySet()) {
             WrittenKey written = written(entry.getKey().columnFamily(), entry.getKey().key());
             keys.add(written);
-            imageBytes += set(written, entry.getValue(), images, changes);
+            Image image = setKey(written, entry.getValue(), changes);
+            images.add(image.bytes());
+            imageBytes += image.weight();
         }
         history.add(version, new VersionRecord(keys, writeConflicts, imageBytes), images, changes);
         return new KvOutcome.Done(version);
@@ -179,18 +185,23 @@ final class Transactions {
     }
 
     /**
-     * Sets or removes a key, and appends its encoded old value to {@code images} (empty if the
-     * value is unchanged). If writes are deferred (stored in the history first, and in their column
-     * families later), it only appends the new value.
+     * What the history keeps of a write.
      *
-     * <p>Returns the bytes that the write counts towards the history's size limit. A deletion
-     * counts the size of the deleted value, so that the history keeps little deleted data on disk.
+     * @param bytes the encoded old value, empty if the value is unchanged; the new value if writes
+     *     are deferred
+     * @param weight the bytes that count towards the history's size limit. A deletion counts the
+     *     size of the deleted value, so that the history keeps little deleted data on disk
      */
-    private long set(WrittenKey key, Optional<Bytes> value, List<Bytes> images, Changes changes) {
+    private record Image(Bytes bytes, long weight) {}
+
+    /**
+     * Sets or removes a key. A deferred write reaches its column family later, from the history.
+     */
+    private Image setKey(WrittenKey key, Optional<Bytes> value, Changes changes) {
         if (history.defersWrites()) {
-            images.add(Layout.image(value));
-            return Layout.imageSize(
-                    value.isPresent() ? value : changes.get(key.columnFamily(), key.key()));
+            Optional<Bytes> counted =
+                    value.isPresent() ? value : changes.get(key.columnFamily(), key.key());
+            return new Image(Layout.image(value), Layout.imageSize(counted));
         }
         Optional<Bytes> old = changes.get(key.columnFamily(), key.key());
         Bytes image = Bytes.EMPTY;
@@ -198,10 +209,11 @@ final class Transactions {
             changes.write(key.columnFamily(), key.key(), value);
             image = Layout.image(old);
         }
-        images.add(image);
-        return history.isUpgraded()
-                ? Layout.imageSize(value.isPresent() ? value : old)
-                : image.size();
+        long weight =
+                history.isUpgraded()
+                        ? Layout.imageSize(value.isPresent() ? value : old)
+                        : image.size();
+        return new Image(image, weight);
     }
 
     /** Commits a transaction atomically, or rejects it. */
