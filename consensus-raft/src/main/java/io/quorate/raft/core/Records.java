@@ -109,11 +109,9 @@ final class Records {
         if (record.size() < ENTRY_OVERHEAD_BYTES || record.get(0) != ENTRY) {
             throw new IllegalArgumentException("no entry in " + record.size() + " bytes");
         }
-        ByteBuffer in = record.asByteBuffer();
-        in.get();
-        long index = number(in);
-        long term = number(in);
-        Entry.Kind kind = Entry.Kind.of(in.get());
+        long index = checked(record.getLong(1));
+        long term = checked(record.getLong(1 + Long.BYTES));
+        Entry.Kind kind = Entry.Kind.of(record.get(ENTRY_OVERHEAD_BYTES - 1));
         if (index < 1 || term < 1) {
             throw new IllegalArgumentException("entry " + index + " of term " + term);
         }
