@@ -64,7 +64,7 @@ final class ExpiryReads {
         this.state = store.programs();
         this.limits = limits;
         this.clockMillis = clockMillis;
-        store.addListener(() -> waiters.values().forEach(this::check));
+        store.addListener(this::checkWaiters);
     }
 
     /** Runs a query of the store, once the store is as fresh as a mode requires. */
@@ -181,6 +181,12 @@ final class ExpiryReads {
         Waiter waiter = waiters.get(number);
         if (waiter != null) {
             waiter.settled().complete(false);
+        }
+    }
+
+    private void checkWaiters() {
+        if (!waiters.isEmpty()) {
+            waiters.values().forEach(this::check);
         }
     }
 
