@@ -87,10 +87,6 @@ final class Leadership {
         return nextSlot;
     }
 
-    ReadRounds reads() {
-        return reads;
-    }
-
     /**
      * Whether this leader's barrier is chosen: a marker value that it proposes before any new
      * command, like the no-op of a new Raft leader. The leader then knows all slots that earlier
@@ -380,6 +376,15 @@ final class Leadership {
      */
     long wantedFrom(long now, long ticks) {
         return peers.wantedFrom(now, ticks);
+    }
+
+    boolean hasReads() {
+        return !reads.isEmpty();
+    }
+
+    /** Removes all reads, and returns them. */
+    List<ReadRounds.Reader> drainReads() {
+        return reads.drain();
     }
 
     void addRead(ReadRounds.Reader reader) {

@@ -207,7 +207,7 @@ final class Proposer {
         return isChanging()
                 || transfer.isRunning()
                 || !leadership.isSettled()
-                || !leadership.reads().isEmpty();
+                || leadership.hasReads();
     }
 
     /**
@@ -307,6 +307,6 @@ final class Proposer {
     /** Refuses all waiting proposals and reads, because this node has stopped leading. */
     void end(ConsensusError notLeader, Effects<PaxosMessage> effects) {
         leadership.refuseWaiting(notLeader, effects);
-        leadership.reads().drain().forEach(reader -> reads.finish(reader, -1, effects));
+        leadership.drainReads().forEach(reader -> reads.finish(reader, -1, effects));
     }
 }
