@@ -53,8 +53,7 @@ class ReplicatedCodeTest {
      * table.
      */
     private static final Pattern EXEMPT =
-            Pattern.compile(
-                    "io.quorate.kv.state.(RunFactory.ofQuery|HeldRanges\\.|WindowSegment.<clinit>).*");
+            Pattern.compile("io.quorate.kv.state.(RunFactory.ofQuery|HeldRanges\\.).*");
 
     private static JavaClasses replicated;
 

@@ -1,6 +1,7 @@
 package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.support.KeyHash;
 import io.quorate.kv.StoreSize;
 import java.util.HashMap;
 import java.util.List;
@@ -78,10 +79,7 @@ record DeferredSize(long newest, long oldest, StoreSize size) {
         Bytes key = first.key();
         int last =
                 first.segment()
-                        .newest(
-                                WindowSegment.hash(first.incarnation(), key),
-                                first.incarnation(),
-                                key);
+                        .newest(KeyHash.of(first.incarnation(), key), first.incarnation(), key);
         long from = Math.max(first.version() - 1, meta.storedThrough());
         long to = Math.min(first.segment().version(last), meta.newestPacked());
         if (from >= to) {

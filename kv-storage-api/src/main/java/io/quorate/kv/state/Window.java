@@ -1,6 +1,7 @@
 package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.support.KeyHash;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvView;
 import java.util.ArrayList;
@@ -173,7 +174,7 @@ final class Window {
 
     /** The newest write of a key up to a version; null if there is none. */
     @Nullable Write newestThrough(long version, long incarnation, Bytes key) {
-        int hash = WindowSegment.hash(incarnation, key);
+        int hash = KeyHash.of(incarnation, key);
         for (int i = segments.size() - 1; i >= 0; i--) {
             WindowSegment segment = segments.get(i);
             int index =
@@ -206,7 +207,7 @@ final class Window {
      * whose before-image is stored in a {@link HistoryPack}; null if there is none.
      */
     @Nullable Write firstPacked(long above, long through, long incarnation, Bytes key) {
-        int hash = WindowSegment.hash(incarnation, key);
+        int hash = KeyHash.of(incarnation, key);
         for (WindowSegment segment :
                 through > above ? segmentsAbove(above) : List.<WindowSegment>of()) {
             int first = WindowSegment.NONE;
@@ -229,7 +230,7 @@ final class Window {
 
     /** All writes of a key, the oldest first. */
     List<Write> writes(long incarnation, Bytes key) {
-        int hash = WindowSegment.hash(incarnation, key);
+        int hash = KeyHash.of(incarnation, key);
         List<Write> writes = new ArrayList<>();
         for (int i = segments.size() - 1; i >= 0; i--) {
             WindowSegment segment = segments.get(i);

@@ -1,8 +1,8 @@
 package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.support.KeyHash;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
@@ -35,13 +35,6 @@ final class WindowSegment {
      * key's hash.
      */
     private static final int INDEX_MASK = (1 << 15) - 1;
-
-    /**
-     * A random hash seed, so that clients cannot choose keys that collide. It affects no result.
-     */
-    private static final long SEED = ThreadLocalRandom.current().nextLong();
-
-    private static final long ODD_FACTOR = 0x9E37_79B9_7F4A_7C15L;
 
     private static final List<Write.Kind> KINDS = List.of(Write.Kind.values());
 
@@ -103,15 +96,6 @@ final class WindowSegment {
                 writes, (int) Math.max(bytes, Math.min(BYTES_MAX, writes * average)), memory);
     }
 
-    static int hash(long incarnation, Bytes key) {
-        long hash = SEED + incarnation;
-        for (int i = 0; i < key.size(); i++) {
-            hash = (hash + key.get(i)) * ODD_FACTOR;
-            hash ^= hash >>> Integer.SIZE;
-        }
-        return (int) hash;
-    }
-
     boolean hasCapacityFor(int bytes) {
         return size() < writesMax && bytes <= bytesMax - begin(size());
     }
@@ -147,7 +131,7 @@ final class WindowSegment {
     }
 
     private void publish(int index, long version, long incarnation, Bytes key) {
-        int hash = hash(incarnation, key);
+        int hash = KeyHash.of(incarnation, key);
         int at = hash & (slots.length() - 1);
         int previous = newest(hash, incarnation, key);
         rows.putInt(index * ROW_BYTES + PREVIOUS, previous);

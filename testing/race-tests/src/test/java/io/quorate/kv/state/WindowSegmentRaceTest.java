@@ -5,6 +5,7 @@ import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.support.KeyHash;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import java.util.Arrays;
@@ -45,7 +46,7 @@ class WindowSegmentRaceTest {
     private static void read(WindowSegment segment) {
         int size = segment.size();
         check(segment.version(size - 1) == size, "a counted write is complete");
-        int newest = segment.newest(WindowSegment.hash(0, B), 0, B);
+        int newest = segment.newest(KeyHash.of(0, B), 0, B);
         check(newest == 2 || (newest == 0 && size < 3), "the newest write is found");
         check(
                 segment.image(newest).equals(B) && segment.version(newest) == newest + 1,
