@@ -32,9 +32,10 @@ final class SharedReads {
 
     /**
      * The most replies that are sent in one {@link Burst}. The limit bounds their memory, since
-     * each reply can be as large as a stored value.
+     * each reply can be as large as a stored value. It also lets the network's thread send the
+     * first replies while the others are read.
      */
-    private static final int BURST_MAX = 32;
+    private static final int BURST_MAX = 16;
 
     private final Supplier<CompletionStage<ReadResult>> engine;
     private final Executor readers;
