@@ -1,8 +1,12 @@
 package io.quorate.kv.rocksdb;
 
+import io.quorate.api.Bytes;
 import io.quorate.kv.StoreSize;
 import java.io.IOException;
+import java.util.Collection;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.rocksdb.ColumnFamilyHandle;
@@ -44,12 +48,21 @@ final class FamilySizes {
      *
      * @param changes a counter that changes with each write to the family's memtable
      * @param estimate the size that RocksDB estimates
+     * @param newer the rows that RocksDB may not have yet, by their keys
      */
-    StoreSize of(NativeDatabase db, ColumnFamilyHandle family, long changes, StoreSize estimate)
+    StoreSize of(
+            NativeDatabase db,
+            ColumnFamilyHandle family,
+            long changes,
+            StoreSize estimate,
+            Map<Bytes, Row> newer)
             throws IOException {
+        if (!newer.isEmpty()) {
+            return count(db, family, estimate, newer.keySet()).plus(sizeOf(newer.values()));
+        }
         Known last = known.get(family.getID());
         if (last == null || last.changes != changes || !last.estimate.equals(estimate)) {
-            last = new Known(changes, estimate, count(db, family, estimate));
+            last = new Known(changes, estimate, count(db, family, estimate, Set.of()));
             known.put(family.getID(), last);
         }
         return last.size;
@@ -59,7 +72,17 @@ final class FamilySizes {
         known.remove(family.getID());
     }
 
-    private static StoreSize count(NativeDatabase db, ColumnFamilyHandle family, StoreSize estimate)
+    private static StoreSize sizeOf(Collection<Row> rows) {
+        LongSummaryStatistics present =
+                rows.stream()
+                        .filter(row -> row.value() != null)
+                        .mapToLong(Row::bytes)
+                        .summaryStatistics();
+        return new StoreSize(present.getCount(), present.getSum());
+    }
+
+    private static StoreSize count(
+            NativeDatabase db, ColumnFamilyHandle family, StoreSize estimate, Set<Bytes> skipped)
             throws IOException {
         long deadline = System.nanoTime() + NANOS_MAX;
         try (ReadOptions reading =
@@ -70,8 +93,10 @@ final class FamilySizes {
             long count = 0;
             long bytes = 0;
             for (entries.seekToFirst(); entries.isValid(); entries.next()) {
-                count++;
-                bytes += entries.key(NOTHING) + entries.value(NOTHING);
+                if (skipped.isEmpty() || !skipped.contains(Bytes.wrap(entries.key()))) {
+                    count++;
+                    bytes += entries.key(NOTHING) + entries.value(NOTHING);
+                }
                 if (count > COUNTED_MAX || System.nanoTime() - deadline > 0) {
                     return atLeast(count, estimate);
                 }

@@ -85,8 +85,8 @@ record FileScale(long fileBytes) {
 
     private long memtableBytes(RocksTuning tuning) {
         return equals(FULL)
-                ? tuning.writeBufferBytes()
-                : Math.min(tuning.writeBufferBytes(), FILES_OF_MEMTABLE * fileBytes);
+                ? tuning.memtableBytes()
+                : Math.min(tuning.memtableBytes(), FILES_OF_MEMTABLE * fileBytes);
     }
 
     private long compactionBytes() {

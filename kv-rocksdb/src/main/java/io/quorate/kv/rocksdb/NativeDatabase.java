@@ -1,5 +1,6 @@
 package io.quorate.kv.rocksdb;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.support.Shortage;
 import io.quorate.kv.StoreSize;
 import java.io.IOException;
@@ -9,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.Options;
@@ -27,6 +28,7 @@ import org.rocksdb.Snapshot;
 import org.rocksdb.SstFileManager;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteBatchInterface;
 
 /**
  * A thin wrapper around an open RocksDB database. It turns RocksDB's errors into exceptions that
@@ -49,11 +51,18 @@ final class NativeDatabase {
      */
     private static final long FAMILY_SPACE_BYTES = 8L << 20;
 
+    /**
+     * A larger batch goes to RocksDB row by row. As one array it would be copied three times, and
+     * G1 would grow the heap for it.
+     */
+    private static final int ENCODED_BYTES_MAX = 512 << 10;
+
     /** The number of the {@link #system} family. */
     static final int SYSTEM = 0;
 
     private final Path directory;
     private final NativeOptions options;
+    private final boolean isReadOnly;
     private final RocksDB db;
     private final ColumnFamilyHandle system;
 
@@ -68,12 +77,18 @@ final class NativeDatabase {
     private final FamilySizes sizes = new FamilySizes();
     private volatile boolean closing;
     private volatile @Nullable DamagedDatabaseException damage;
+    private volatile boolean hasFailedSinceWrite;
 
     private NativeDatabase(
-            Path directory, NativeOptions options, RocksDB db, List<ColumnFamilyHandle> handles)
+            Path directory,
+            NativeOptions options,
+            boolean isReadOnly,
+            RocksDB db,
+            List<ColumnFamilyHandle> handles)
             throws RocksDBException {
         this.directory = directory;
         this.options = options;
+        this.isReadOnly = isReadOnly;
         this.db = db;
         this.system = handles.get(0);
         this.found = new TreeMap<>();
@@ -90,32 +105,28 @@ final class NativeDatabase {
 
     /** Creates a new database. */
     static NativeDatabase create(Path directory, RocksTuning tuning) throws IOException {
-        return open(directory, tuning, true, RocksDB::open);
+        return open(directory, tuning, Mode.CREATE);
     }
 
     /** Opens an existing database, with all its column families. */
     static NativeDatabase open(Path directory, RocksTuning tuning) throws IOException {
-        return open(directory, tuning, false, RocksDB::open);
+        return open(directory, tuning, Mode.WRITE);
     }
 
     /** Opens an existing database without changing its files. */
     static NativeDatabase openReadOnly(Path directory, RocksTuning tuning) throws IOException {
-        return open(directory, tuning, false, RocksDB::openReadOnly);
+        return open(directory, tuning, Mode.READ);
     }
 
-    /** One of RocksDB's {@code open} methods. */
-    private interface Opening {
-        RocksDB open(
-                DBOptions options,
-                String directory,
-                List<ColumnFamilyDescriptor> families,
-                List<ColumnFamilyHandle> handles)
-                throws RocksDBException;
+    private enum Mode {
+        CREATE,
+        WRITE,
+        READ
     }
 
-    private static NativeDatabase open(
-            Path directory, RocksTuning tuning, boolean create, Opening opening)
+    private static NativeDatabase open(Path directory, RocksTuning tuning, Mode mode)
             throws IOException {
+        boolean create = mode == Mode.CREATE;
         NativeOptions options = new NativeOptions(tuning, FileScale.at(directory));
         options.database().setCreateIfMissing(create).setErrorIfExists(create);
         List<ColumnFamilyHandle> handles = new ArrayList<>();
@@ -123,8 +134,13 @@ final class NativeDatabase {
         try {
             List<ColumnFamilyDescriptor> families =
                     FamilyDescriptors.of(directory, create, options);
-            db = opening.open(options.database(), directory.toString(), families, handles);
-            return new NativeDatabase(directory, options, db, handles);
+            db =
+                    mode == Mode.READ
+                            ? RocksDB.openReadOnly(
+                                    options.database(), directory.toString(), families, handles)
+                            : RocksDB.open(
+                                    options.database(), directory.toString(), families, handles);
+            return new NativeDatabase(directory, options, mode == Mode.READ, db, handles);
         } catch (RocksDBException e) {
             if (db != null) {
                 db.close();
@@ -144,6 +160,11 @@ final class NativeDatabase {
 
     Path directory() {
         return directory;
+    }
+
+    /** Whether there is a reason to expect that the next write fails. */
+    boolean mayRefuseWrites() {
+        return isReadOnly || hasFailedSinceWrite;
     }
 
     ColumnFamilyHandle system() {
@@ -208,9 +229,36 @@ final class NativeDatabase {
         }
     }
 
+    private WriteBatch toNative(EncodedBatch batch) throws IOException {
+        if (batch.size() <= ENCODED_BYTES_MAX) {
+            return new WriteBatch(batch.encode());
+        }
+        WriteBatch built = new WriteBatch(batch.size());
+        try {
+            for (Row row : batch.entries()) {
+                addTo(built, row);
+            }
+            return built;
+        } catch (RocksDBException e) {
+            built.close();
+            throw failure("cannot be written", e);
+        }
+    }
+
+    /** Adds a row to a batch in native memory. */
+    void addTo(WriteBatchInterface batch, Row row) throws RocksDBException {
+        ColumnFamilyHandle family = Objects.requireNonNull(handles.get(row.family()));
+        Bytes value = row.value();
+        if (value == null) {
+            batch.delete(family, row.key().toByteArray());
+        } else {
+            batch.put(family, row.key().toByteArray(), value.toByteArray());
+        }
+    }
+
     /** Writes all of {@code batch} atomically. It is durable on return. */
     void writeDurably(EncodedBatch batch) throws IOException {
-        try (WriteBatch encoded = new WriteBatch(batch.encode())) {
+        try (WriteBatch encoded = toNative(batch)) {
             db.write(options.durableWrite(), encoded);
         } catch (RocksDBException e) {
             throw failure("cannot be written", e);
@@ -227,8 +275,19 @@ final class NativeDatabase {
      *     database is {@link #abortWaits closing}
      */
     void writeUnlogged(EncodedBatch batch) throws IOException {
-        try (WriteBatch encoded = new WriteBatch(batch.encode())) {
+        try (WriteBatch encoded = toNative(batch)) {
             writeUnlogged(encoded);
+        }
+    }
+
+    /**
+     * As {@link #writeUnlogged}, but returns false where that would wait, or find the disk full.
+     */
+    boolean tryWriteUnlogged(EncodedBatch batch) throws IOException {
+        try (WriteBatch encoded = toNative(batch)) {
+            return isWritten(encoded);
+        } catch (StoreFullException e) {
+            return false;
         }
     }
 
@@ -253,6 +312,7 @@ final class NativeDatabase {
     private boolean isWritten(WriteBatch encoded) throws IOException {
         try {
             db.write(options.nonBlockingWrite(), encoded);
+            hasFailedSinceWrite = false;
             return true;
         } catch (RocksDBException e) {
             if (RocksErrors.has(e, Status.Code.Incomplete)) {
@@ -399,8 +459,12 @@ final class NativeDatabase {
         }
     }
 
-    /** The size of keys and values; exact for a small family, and otherwise an estimate. */
-    StoreSize size(ColumnFamilyHandle family) throws IOException {
+    /**
+     * The size of keys and values; exact for a small family, and otherwise an estimate.
+     *
+     * @param newer the family's rows that RocksDB may not have yet, by their keys
+     */
+    StoreSize size(ColumnFamilyHandle family, Map<Bytes, Row> newer) throws IOException {
         try {
             long changes = db.getLongProperty(family, "rocksdb.num-entries-active-mem-table");
             StoreSize estimate =
@@ -409,7 +473,7 @@ final class NativeDatabase {
                             db.getLongProperty(family, "rocksdb.estimate-live-data-size")
                                     + db.getLongProperty(
                                             family, "rocksdb.cur-size-all-mem-tables"));
-            return sizes.of(this, family, changes, estimate);
+            return sizes.of(this, family, changes, estimate, newer);
         } catch (RocksDBException e) {
             throw failure("cannot estimate its size", e);
         }
@@ -454,6 +518,7 @@ final class NativeDatabase {
     }
 
     IOException failure(String what, RocksDBException e) {
+        hasFailedSinceWrite = true;
         IOException failure = RocksErrors.of(directory, what, e);
         if (failure instanceof DamagedDatabaseException found) {
             damage = found;

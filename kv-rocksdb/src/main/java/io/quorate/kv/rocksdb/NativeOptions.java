@@ -126,7 +126,7 @@ final class NativeOptions implements AutoCloseable {
         scale.applyTo(family, tuning);
         database =
                 new DBOptions()
-                        .setDbWriteBufferSize(tuning.writeBufferBytes())
+                        .setDbWriteBufferSize(tuning.memtableBytes())
                         .setMaxBackgroundJobs(tuning.backgroundJobs())
                         .setMaxOpenFiles(tuning.openFilesMax())
                         .setBytesPerSync(SYNC_BYTES)

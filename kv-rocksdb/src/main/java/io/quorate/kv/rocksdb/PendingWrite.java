@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,20 +27,11 @@ final class PendingWrite {
     private final RocksDatabase database;
     private final Reservation reservation;
 
-    /** The minimum number of rows for which sorting pays off. */
-    private static final int SORTED_MIN = 16;
-
     /**
      * Operations that create a column family take it from the {@link FamilyPool}. One write
      * reserves at most this many in advance, since a rejected operation leaves its family unused.
      */
     private static final int RESERVED_MAX = 16;
-
-    private static final Comparator<Row> BY_FAMILY_AND_KEY =
-            (one, other) ->
-                    one.family() == other.family()
-                            ? one.key().compareTo(other.key())
-                            : Integer.compare(one.family(), other.family());
 
     private final EncodedBatch batch = new EncodedBatch();
     private final List<Row> rows = new ArrayList<>();
@@ -184,30 +174,13 @@ final class PendingWrite {
         position = newPosition;
     }
 
-    /**
-     * The operations and the position. A large batch is sorted by key, since RocksDB inserts a row
-     * faster if it is near the previous one. Of several rows for one key, a sorted batch keeps only
-     * the last. No operation may be added after this call.
-     */
+    /** The operations and the position. No operation may be added after this call. */
     EncodedBatch batch() {
-        if (isComplete) {
-            return batch;
+        if (!isComplete) {
+            isComplete = true;
+            batch.addSorted(rows);
+            DatabaseMetadata.putPosition(batch, position);
         }
-        isComplete = true;
-        boolean sorted = rows.size() >= SORTED_MIN;
-        if (sorted) {
-            rows.sort(BY_FAMILY_AND_KEY);
-        }
-        for (int i = 0; i < rows.size(); i++) {
-            boolean replaced =
-                    sorted
-                            && i + 1 < rows.size()
-                            && BY_FAMILY_AND_KEY.compare(rows.get(i), rows.get(i + 1)) == 0;
-            if (!replaced) {
-                batch.add(rows.get(i));
-            }
-        }
-        DatabaseMetadata.putPosition(batch, position);
         return batch;
     }
 

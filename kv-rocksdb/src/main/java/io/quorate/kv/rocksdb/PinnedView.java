@@ -1,12 +1,19 @@
 package io.quorate.kv.rocksdb;
 
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.base.Throwables;
 import io.quorate.api.Bytes;
 import io.quorate.api.Checkpoint;
+import io.quorate.api.ConsensusException;
 import io.quorate.kv.HeldState;
+import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvContents;
+import io.quorate.kv.KvCursor;
 import io.quorate.kv.KvView;
 import io.quorate.kv.state.UnpackedContents;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,8 +21,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
-import org.rocksdb.RocksIterator;
-import org.rocksdb.Snapshot;
 
 /**
  * A point-in-time view of a database that can stay open for long, for snapshots, digests and held
@@ -31,13 +36,12 @@ final class PinnedView implements KvContents, HeldState {
      */
     static final long ITERATOR_BYTES = 4 << 20;
 
-    private final Contents contents;
+    private final Contents.Pinned state;
     private final NativeDatabase db;
     private final long position;
     private final List<Family> families;
     private final Consumer<PinnedView> whenClosed;
     private final boolean abortable;
-    private final Snapshot snapshot;
 
     private volatile boolean cancelled;
     private @Nullable LiveFiles kept;
@@ -46,24 +50,23 @@ final class PinnedView implements KvContents, HeldState {
     /**
      * Opens a view of the current state.
      *
-     * @param contents what the view reads; if it includes a {@link WriteBacklog}, the view closes
-     *     that backlog when the view is closed
+     * @param state what the view reads. Closing the view releases its snapshot, and closes its
+     *     {@link WriteBacklog}
      * @param families in the order of their names
      * @param abortable whether {@link #abort} may interrupt a {@link #forEach}
      */
     PinnedView(
-            Contents contents,
+            Contents.Pinned state,
             long position,
             List<Family> families,
             boolean abortable,
             Consumer<PinnedView> whenClosed) {
-        this.contents = contents;
-        this.db = contents.db();
+        this.state = state;
+        this.db = state.contents().db();
         this.position = position;
         this.families = families;
         this.abortable = abortable;
         this.whenClosed = whenClosed;
-        this.snapshot = db.snapshot();
     }
 
     @Override
@@ -87,7 +90,7 @@ final class PinnedView implements KvContents, HeldState {
         for (Family family : families) {
             requireUsable();
             visitor.columnFamily(family.name());
-            byte[] next = {};
+            Bytes next = Bytes.EMPTY;
             while (next != null) {
                 next = visitFrom(next, family, visitor);
             }
@@ -99,23 +102,36 @@ final class PinnedView implements KvContents, HeldState {
      *
      * @return the key to continue at; null at the end of the family
      */
-    private byte @Nullable [] visitFrom(byte[] first, Family family, Visitor visitor)
+    private @Nullable Bytes visitFrom(Bytes first, Family family, Visitor visitor)
             throws IOException {
-        try (ReadOptions reading = new ReadOptions().setSnapshot(snapshot).setFillCache(false);
-                RocksIterator entries = contents.iterator(family.handle(), reading)) {
+        try (ReadOptions reading =
+                        new ReadOptions().setSnapshot(state.snapshot()).setFillCache(false);
+                Contents.Scan scan =
+                        state.contents().scan(family, reading, KeyRange.all(family.name()))) {
+            KvCursor entries = scan.cursor();
+            Runnable step = entries::next;
             long bytes = 0;
-            for (entries.seek(first); entries.isValid(); entries.next()) {
+            for (move(() -> entries.seek(first)); entries.isValid(); move(step)) {
                 requireUsable();
-                byte[] key = entries.key();
+                Bytes key = entries.key();
                 if (bytes >= ITERATOR_BYTES) {
                     return key;
                 }
-                byte[] value = entries.value();
-                bytes += key.length + value.length;
-                visitor.entry(Bytes.wrap(key), Bytes.wrap(value));
+                Bytes value = entries.value();
+                bytes += key.size() + value.size();
+                visitor.entry(key, value);
             }
-            db.requireNoError(entries);
             return null;
+        }
+    }
+
+    /** Moves a cursor, and throws the checked cause of its failure. */
+    private static void move(Runnable move) throws IOException {
+        try {
+            move.run();
+        } catch (UncheckedIOException | ConsensusException e) {
+            Throwables.throwIfInstanceOf(requireNonNull(e.getCause()), IOException.class);
+            throw e;
         }
     }
 
@@ -150,7 +166,7 @@ final class PinnedView implements KvContents, HeldState {
         requireUsable();
         TreeMap<String, Family> byName = new TreeMap<>();
         families.forEach(family -> byName.put(family.name(), family));
-        try (QueryView view = new QueryView(contents, byName, position, snapshot)) {
+        try (QueryView view = new QueryView(state, byName, position)) {
             return query.apply(view);
         }
     }
@@ -168,8 +184,8 @@ final class PinnedView implements KvContents, HeldState {
             if (kept != null) {
                 kept.close();
             }
-            Optional.ofNullable(contents.backlog()).ifPresent(WriteBacklog::close);
-            db.release(snapshot);
+            Optional.ofNullable(state.contents().backlog()).ifPresent(WriteBacklog::close);
+            db.release(state.snapshot());
             whenClosed.accept(this);
         }
     }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.Snapshot;
 
@@ -52,32 +51,25 @@ final class QueryView implements KvView, AutoCloseable {
      *     call
      */
     QueryView(RocksDatabase database, long position) {
-        this(
-                database.contents(),
-                database.cache(),
-                database.families(),
-                position,
-                database.rocks().snapshot());
+        this(database.pin(), database.cache(), database.families(), position);
         opened.add(() -> contents.db().release(snapshot));
     }
 
     /** Opens a view of a RocksDB snapshot that the caller owns. */
-    QueryView(
-            Contents contents, TreeMap<String, Family> families, long position, Snapshot snapshot) {
-        this(contents, null, families, position, snapshot);
+    QueryView(Contents.Pinned state, TreeMap<String, Family> families, long position) {
+        this(state, null, families, position);
     }
 
     private QueryView(
-            Contents contents,
+            Contents.Pinned state,
             @Nullable RowCache cache,
             TreeMap<String, Family> families,
-            long position,
-            Snapshot snapshot) {
-        this.contents = contents;
+            long position) {
+        this.contents = state.contents();
         this.cache = cache;
         this.families = families;
         this.position = position;
-        this.snapshot = snapshot;
+        this.snapshot = state.snapshot();
         this.reading = new ReadOptions().setSnapshot(snapshot);
         opened.add(reading::close);
     }
@@ -98,7 +90,7 @@ final class QueryView implements KvView, AutoCloseable {
     @Override
     public Optional<Bytes> get(String columnFamily, Bytes key) {
         Family family = Family.find(families, columnFamily);
-        RowCache.Loader loader = () -> contents.get(family.handle(), reading, key.toByteArray());
+        RowCache.Loader loader = () -> contents.get(family, reading, key);
         try {
             return cache == null
                     ? Optional.ofNullable(loader.load()).map(Bytes::wrap)
@@ -110,37 +102,38 @@ final class QueryView implements KvView, AutoCloseable {
 
     @Override
     public KvCursor cursor(String columnFamily) {
-        RocksCursor cursor = contents.cursor(handle(columnFamily), reading);
-        opened.push(cursor::close);
-        return cursor;
+        return keepOpen(scan(KeyRange.all(columnFamily), reading));
     }
 
     @Override
     public KvCursor cursor(KeyRange range) {
         Bounds bounds = new Bounds(range);
         opened.push(bounds::close);
-        RocksCursor cursor = within(bounds, range);
-        opened.push(cursor::close);
-        return cursor;
+        return keepOpen(within(bounds, range));
+    }
+
+    private KvCursor keepOpen(Contents.Scan scan) {
+        opened.push(scan::close);
+        return scan.cursor();
     }
 
     @Override
     public Optional<KvEntry> first(KeyRange range) {
         try (Bounds bounds = new Bounds(range);
-                RocksCursor cursor = within(bounds, range)) {
+                Contents.Scan scan = within(bounds, range)) {
+            KvCursor cursor = scan.cursor();
             return cursor.seek(range.begin())
                     ? Optional.of(new KvEntry(cursor.key(), cursor.value()))
                     : Optional.empty();
         }
     }
 
-    private RocksCursor within(Bounds bounds, KeyRange range) {
-        return contents.cursor(
-                handle(range.columnFamily()), bounds.reading().setSnapshot(snapshot));
+    private Contents.Scan within(Bounds bounds, KeyRange range) {
+        return scan(range, bounds.reading().setSnapshot(snapshot));
     }
 
-    private ColumnFamilyHandle handle(String columnFamily) {
-        return Family.find(families, columnFamily).handle();
+    private Contents.Scan scan(KeyRange range, ReadOptions options) {
+        return contents.scan(Family.find(families, range.columnFamily()), options, range);
     }
 
     @Override

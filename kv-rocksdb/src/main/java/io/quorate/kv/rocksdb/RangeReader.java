@@ -1,50 +1,32 @@
 package io.quorate.kv.rocksdb;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.KvCursor;
+import io.quorate.kv.KvView;
 import io.quorate.kv.RangePage;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
-import java.io.IOException;
-import java.util.List;
-import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.RocksIterator;
 
-/** Reads a range with one iterator, which sees a point-in-time view. */
+/** Reads one page of a range. */
 final class RangeReader {
 
     private RangeReader() {}
 
-    static RangeResult read(Contents contents, ColumnFamilyHandle family, RangeQuery query)
-            throws IOException {
-        if (query.end().isPresent() && query.end().get().equals(query.begin())) {
-            return new RangeResult(List.of(), false);
-        }
-        while (true) {
-            try (Bounds bounds = new Bounds(query.range());
-                    RocksIterator entries = contents.iterator(family, bounds.reading())) {
-                RangeResult result = firstOf(entries, query);
-                contents.db().requireNoError(entries);
-                return result;
-            } catch (IOException e) {
-                contents.db().pauseOrThrow(e);
-            }
-        }
-    }
-
-    private static RangeResult firstOf(RocksIterator entries, RangeQuery query) {
+    static RangeResult read(KvView view, RangeQuery query) {
+        KvCursor entries = view.cursor(query.range());
         RangePage page = new RangePage(query);
-        if (query.reverse()) {
-            entries.seekToLast();
-        } else {
-            entries.seekToFirst();
+        if (query.range().isEmpty()) {
+            return page.result();
         }
-        while (entries.isValid()) {
-            Bytes value = query.keysOnly() ? Bytes.EMPTY : Bytes.wrap(entries.value());
-            if (!page.add(Bytes.wrap(entries.key()), value)) {
-                break;
-            }
+        if (query.reverse()) {
+            entries.seekBelow(query.end());
+        } else {
+            entries.seek(query.begin());
+        }
+        while (entries.isValid()
+                && page.add(entries.key(), query.keysOnly() ? Bytes.EMPTY : entries.value())) {
             if (query.reverse()) {
-                entries.prev();
+                entries.previous();
             } else {
                 entries.next();
             }

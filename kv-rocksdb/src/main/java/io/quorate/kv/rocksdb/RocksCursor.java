@@ -20,6 +20,8 @@ final class RocksCursor implements KvCursor, AutoCloseable {
     private RocksIterator entries;
     private Consumer<RocksIterator> lastSeek = unmoved -> {};
 
+    private boolean isValid;
+
     /** The steps since the last seek; negative if they went backward. */
     private long steps;
 
@@ -53,19 +55,26 @@ final class RocksCursor implements KvCursor, AutoCloseable {
         lastSeek = seek;
         steps = 0;
         seek.accept(entries);
-        return isValid();
+        checkMove();
+        return isValid;
     }
 
     @Override
     public boolean isValid() {
+        return isValid;
+    }
+
+    /** Finds out whether the last move has led to an entry. */
+    private void checkMove() {
+        isValid = false;
         try {
             while (!entries.isValid()) {
                 if (isAtEnd()) {
-                    return false;
+                    return;
                 }
                 repeatMoves();
             }
-            return true;
+            isValid = true;
         } catch (IOException e) {
             throw DamagedDatabaseException.unchecked(e);
         }
@@ -103,6 +112,7 @@ final class RocksCursor implements KvCursor, AutoCloseable {
         requireEntry();
         steps++;
         entries.next();
+        checkMove();
     }
 
     @Override
@@ -110,6 +120,7 @@ final class RocksCursor implements KvCursor, AutoCloseable {
         requireEntry();
         steps--;
         entries.prev();
+        checkMove();
     }
 
     @Override
@@ -129,13 +140,14 @@ final class RocksCursor implements KvCursor, AutoCloseable {
      * and would read invalid memory.
      */
     private void requireEntry() {
-        if (!isValid()) {
+        if (!isValid) {
             throw new IllegalStateException("the cursor is not on an entry");
         }
     }
 
     @Override
     public void close() {
+        isValid = false;
         entries.close();
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.kv.rocksdb;
 import io.quorate.api.Bytes;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -28,6 +29,7 @@ final class RocksDatabase {
 
     private final FamilyPool pool;
     private final Compactions compactions;
+    private final WriteBuffers buffers;
 
     /**
      * The row cache. It is replaced by an empty cache when queries stop using this database, to
@@ -40,7 +42,7 @@ final class RocksDatabase {
     /** The column families by name. The map is replaced as a whole, never modified. */
     private volatile TreeMap<String, Family> families;
 
-    /** The position of the last operation in the database, or in its backlog. */
+    /** The position of the last operation in the database, its buffers or its backlog. */
     private volatile long position;
 
     /** The position of the last operation that RocksDB has accepted. */
@@ -70,6 +72,7 @@ final class RocksDatabase {
         this.db = db;
         this.compactions = new Compactions(db, tuning);
         this.trail = trail;
+        this.buffers = new WriteBuffers(tuning.shared());
         this.cache =
                 new RowCache(
                         tuning.rowCacheBytes(),
@@ -107,20 +110,27 @@ final class RocksDatabase {
     }
 
     /**
-     * The data that queries read: RocksDB together with the backlog. Valid only while the caller
-     * holds the lock for queries or the lock for writes.
+     * The data that queries read: RocksDB together with the buffers and the backlog. Valid only
+     * while the caller holds the lock for queries or the lock for writes.
      */
     Contents contents() {
-        return new Contents(db, backlog);
+        return new Contents(db, backlog, buffers.state());
+    }
+
+    /** As {@link #contents}, with a snapshot of RocksDB that the caller has to release. */
+    Contents.Pinned pin() {
+        return pin(backlog);
+    }
+
+    private Contents.Pinned pin(@Nullable WriteBacklog waiting) {
+        return buffers.pin(
+                buffered -> new Contents.Pinned(new Contents(db, waiting, buffered), db.snapshot()),
+                unused -> db.release(unused.snapshot()));
     }
 
     /** The current value of a key. The caller holds the lock for queries. */
     Optional<Bytes> get(Family family, Bytes key) throws IOException {
-        return cache.get(
-                family.number(),
-                key,
-                position,
-                () -> contents().get(family.handle(), key.toByteArray()));
+        return cache.get(family.number(), key, position, () -> contents().get(family, null, key));
     }
 
     RowCache cache() {
@@ -203,34 +213,88 @@ final class RocksDatabase {
     void write(PendingWrite change) throws IOException {
         requireWritable();
         cache.beginWrite(change.rows(), change.position());
-        if (trail == null) {
-            db.writeUnlogged(change.batch());
-            applied(change);
-        } else {
+        if (trail != null) {
             trail.extend(change.batch(), change.position());
             db.writeDurably(change.batch());
             trail.written(change.position());
             applied(change);
             durablePosition = position;
+            acceptedPosition = position;
+        } else if (mayBuffer(change)) {
+            buffers.add(change.rows(), change.position(), this::writeUnlogged);
+            applied(change);
+        } else {
+            drainBuffers();
+            db.writeUnlogged(change.batch());
+            applied(change);
+            acceptedPosition = position;
         }
-        acceptedPosition = position;
+    }
+
+    private boolean mayBuffer(PendingWrite change) {
+        return !change.changesFamilies() && !db.mayRefuseWrites() && buffers.accepts(change.rows());
+    }
+
+    /**
+     * Hands the buffered writes to RocksDB, and waits while that has stopped writes. The caller
+     * holds the lock for writes, or the one that fixes the families.
+     */
+    void drainBuffers() throws IOException {
+        buffers.drain(this::writeUnlogged);
+    }
+
+    private boolean writeUnlogged(EncodedBatch batch, long batchPosition) throws IOException {
+        db.writeUnlogged(batch);
+        acceptedPosition = batchPosition;
+        return true;
+    }
+
+    /**
+     * Hands the sealed buffer to RocksDB, if that needs no wait. The caller holds the lock that
+     * fixes the families, which ending a stop of writes may need.
+     *
+     * @return whether that buffer is gone
+     */
+    boolean tryWriteSealed() throws IOException {
+        return buffers.tryWriteSealed(
+                (batch, batchPosition) -> {
+                    boolean isWritten = db.tryWriteUnlogged(batch);
+                    if (isWritten) {
+                        acceptedPosition = batchPosition;
+                    }
+                    return isWritten;
+                });
+    }
+
+    /** As {@link #tryWriteSealed}, for both buffers. */
+    boolean tryDrainBuffers() throws IOException {
+        if (!tryWriteSealed()) {
+            return false;
+        }
+        buffers.seal();
+        return tryWriteSealed();
+    }
+
+    WriteBuffers buffers() {
+        return buffers;
     }
 
     private void applied(PendingWrite change) {
-
         cache.endWrite(change.rows());
         families = change.families();
         position = change.position();
         pool.written(change);
     }
 
-    /** Adds a write to the backlog. No query may run during this call. */
+    /** Adds a write to the backlog, after the buffered ones. No query may run during this call. */
     void defer(PendingWrite change) throws IOException {
-        WriteBacklog waiting = backlog;
-        if (waiting == null) {
-            waiting = new WriteBacklog(db);
-            backlog = waiting;
-        }
+        WriteBacklog waiting = Objects.requireNonNullElseGet(backlog, () -> new WriteBacklog(db));
+        backlog = waiting;
+        buffers.drain(
+                (batch, batchPosition) -> {
+                    waiting.add(batch);
+                    return true;
+                });
         cache.beginWrite(change.rows(), change.position());
         waiting.add(change.batch());
         applied(change);
@@ -280,6 +344,9 @@ final class RocksDatabase {
         if (durablePosition >= needed) {
             return;
         }
+        if (acceptedPosition < needed) {
+            drainBuffers();
+        }
         long covered = acceptedPosition;
         if (covered < needed) {
             requireWritable();
@@ -305,6 +372,7 @@ final class RocksDatabase {
      */
     void beginFlush() throws IOException {
         if (durablePosition < position) {
+            drainBuffers();
             db.beginFlush(pool.toFlush(acceptedPosition));
         }
     }
@@ -355,10 +423,10 @@ final class RocksDatabase {
 
     private Supplier<PinnedView> opener(long shownPosition, boolean abortable) throws IOException {
         WriteBacklog waiting = backlog;
-        Contents contents = new Contents(db, waiting == null ? null : waiting.copy());
+        WriteBacklog copy = waiting == null ? null : waiting.copy();
         return () ->
                 new PinnedView(
-                        contents,
+                        pin(copy),
                         shownPosition,
                         List.copyOf(families.values()),
                         abortable,
@@ -373,6 +441,7 @@ final class RocksDatabase {
     /** Closes this database as soon as no view is open, and then runs {@code afterwards}. */
     void retire(Runnable afterwards) {
         cache = new RowCache(0);
+        buffers.discard();
         views.retire(afterwards);
     }
 
@@ -385,6 +454,7 @@ final class RocksDatabase {
 
     private void free() {
         cache = new RowCache(0);
+        buffers.discard();
         removeBacklog();
         if (trail != null) {
             trail.close();

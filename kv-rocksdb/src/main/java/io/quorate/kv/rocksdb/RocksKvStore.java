@@ -209,12 +209,7 @@ final class RocksKvStore implements KvStore {
 
     @Override
     public RangeResult range(RangeQuery query) {
-        return locks.read(
-                () ->
-                        RangeReader.read(
-                                databases.current().contents(),
-                                handle(query.columnFamily()),
-                                query));
+        return read(view -> RangeReader.read(view, query));
     }
 
     @Override
@@ -265,7 +260,7 @@ final class RocksKvStore implements KvStore {
 
     @Override
     public StoreSize size(String columnFamily) {
-        return locks.read(() -> database().size(handle(columnFamily)));
+        return locks.read(() -> databases.current().contents().size(family(columnFamily)));
     }
 
     ColumnFamilyHandle handle(String columnFamily) {
@@ -400,6 +395,11 @@ final class RocksKvStore implements KvStore {
         return upkeep;
     }
 
+    /** For tests, which use it without a lock. */
+    RocksDatabase current() {
+        return databases.current();
+    }
+
     /** The current database. Only tests use it without a lock. */
     NativeDatabase database() {
         return databases.current().rocks();
@@ -419,6 +419,10 @@ final class RocksKvStore implements KvStore {
                 resumeIfPaused();
                 storeSkippedPosition();
                 RocksDatabase current = databases.current();
+                if (!current.tryDrainBuffers()) {
+                    // RocksDB has stopped writes, and no write waits for it any more.
+                    current.flush();
+                }
                 current.flushThrough(current.position());
             }
         } catch (StoreFullException e) {

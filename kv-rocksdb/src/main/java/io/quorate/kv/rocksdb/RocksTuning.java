@@ -68,6 +68,14 @@ record RocksTuning(
     /** A further store flushes at the size of the write buffers divided by this number. */
     private static final int FURTHER_DIVISOR = 4;
 
+    /** A {@link RowBuffer} takes the size of the write buffers divided by this number. */
+    static final int ROW_BUFFER_DIVISOR = 32;
+
+    /**
+     * Larger batches are hardly faster to insert. With its header, the array fills regions of G1.
+     */
+    private static final int ROW_BUFFER_BYTES_MAX = (4 << 20) - 64;
+
     static final long CACHE_BYTES_MIN = 1L << 20;
     private static final long ROW_CACHE_BYTES_MAX = 32L << 30;
     private static final long BUFFER_BYTES_MIN = 64L << 10;
@@ -208,6 +216,19 @@ record RocksTuning(
                         buffer,
                         files == AUTOMATIC ? filesMax / 4 - CHECKPOINT_FILES : Long.MAX_VALUE),
                 false);
+    }
+
+    /**
+     * The part of the write buffers that is left for memtables. The rest is for two {@link
+     * RowBuffer}s, and for the batch that is made of one.
+     */
+    long memtableBytes() {
+        return logged ? writeBufferBytes : writeBufferBytes - 4L * rowBufferBytes(writeBufferBytes);
+    }
+
+    /** The size of a {@link RowBuffer}, for write buffers of this size. */
+    static int rowBufferBytes(long writeBufferBytes) {
+        return (int) Math.min(ROW_BUFFER_BYTES_MAX, writeBufferBytes / ROW_BUFFER_DIVISOR);
     }
 
     /** The tuning of a store beside the one that has this tuning. */

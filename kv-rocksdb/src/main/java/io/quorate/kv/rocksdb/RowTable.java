@@ -72,8 +72,7 @@ final class RowTable {
     }
 
     private static long sizeOf(Row row) {
-        Bytes value = row.value();
-        return HEADER_BYTES + (long) row.key().size() + (value == null ? 0 : value.size());
+        return HEADER_BYTES + row.bytes();
     }
 
     boolean contains(int hash) {

@@ -5,23 +5,28 @@ import java.util.Comparator;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Cache;
 import org.rocksdb.LRUCache;
 
 /**
  * The memory and the file descriptors of all stores of a node: one block cache, and limits for row
- * caches, memtables and open files, of which each store has a {@link StoreShare}. Thread-safe.
+ * caches, row buffers, memtables and open files, of which each store has a {@link StoreShare}.
+ * Thread-safe.
  *
  * <p>RocksDB's own limit for the memtables of several databases would flush the one that writes
  * next, however little it holds, and so let a busy store stall a quiet one.
  */
 final class SharedResources {
+
     private final long blockCacheBytes;
     private final long rowCacheBytes;
     private final long memtableBytesMax;
     private final long filesMax;
     private final Set<StoreShare> stores = ConcurrentHashMap.newKeySet();
+
+    private final AtomicInteger openRowBuffers = new AtomicInteger();
 
     /** Null while no database is open. */
     private @Nullable Cache blockCache;
@@ -66,6 +71,19 @@ final class SharedResources {
     /** The size of the row cache of each store that needs one. */
     long rowCacheBytesOfOne() {
         return rowCacheBytes / parts(stores.stream().filter(StoreShare::needsRowCache).count());
+    }
+
+    /** The size at which a {@link RowBuffer} is full. Those that take writes share one limit. */
+    int rowBufferBytesOfOne() {
+        return RocksTuning.rowBufferBytes(memtableBytesMax) / Math.max(1, openRowBuffers.get());
+    }
+
+    void onRowBufferOpened() {
+        openRowBuffers.incrementAndGet();
+    }
+
+    void onRowBufferSealed() {
+        openRowBuffers.decrementAndGet();
     }
 
     /** The open files of each store. One part is left for installing a snapshot. */

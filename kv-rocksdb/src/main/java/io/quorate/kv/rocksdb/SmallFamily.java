@@ -1,6 +1,8 @@
 package io.quorate.kv.rocksdb;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.KeyRange;
+import io.quorate.kv.KvCursor;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -39,7 +41,8 @@ final class SmallFamily {
             return Optional.empty();
         }
         try (ReadOptions reading = new ReadOptions();
-                RocksCursor stored = contents.cursor(family.handle(), reading)) {
+                Contents.Scan scan = contents.scan(family, reading, KeyRange.all(family.name()))) {
+            KvCursor stored = scan.cursor();
             long bytes = 0;
             for (stored.seek(Bytes.EMPTY); stored.isValid(); stored.next()) {
                 Bytes key = stored.key();

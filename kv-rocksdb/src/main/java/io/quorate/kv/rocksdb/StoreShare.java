@@ -68,6 +68,9 @@ final class StoreShare {
         fitRowCache(database.cache());
         checksWithoutWrite = database.position() == checkedPosition ? checksWithoutWrite + 1 : 0;
         checkedPosition = database.position();
+        if (checksWithoutWrite > 0) {
+            database.buffers().seal();
+        }
         if (tuning.isFurther()
                 && checksWithoutWrite == IDLE_CHECKS
                 && activeMemtableBytes(database.rocks()) >= FLUSHED_BYTES_MIN) {

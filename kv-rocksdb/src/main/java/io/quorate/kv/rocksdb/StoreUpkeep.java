@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The slow work on a store's families, which runs on a thread of its own so that no write waits for
- * it: creating spare families, removing dropped ones, and adapting to a disk that is short of
- * space.
+ * The slow work of a store, which runs on a thread of its own so that no write waits for it:
+ * handing buffered rows to RocksDB, creating spare families, removing dropped ones, and adapting to
+ * a disk that is short of space.
  */
 final class StoreUpkeep {
 
@@ -73,7 +73,7 @@ final class StoreUpkeep {
 
     /** Starts a round if a write calls for one. The caller holds the lock for writes. */
     void written(PendingWrite change) {
-        writtenBytes += change.batch().size();
+        writtenBytes += RowBuffer.bytesOf(change.rows());
         if (writtenBytes >= ROUND_BYTES || !change.dropped().isEmpty()) {
             writtenBytes = 0;
             wantsSpares = true;
@@ -83,18 +83,23 @@ final class StoreUpkeep {
         }
     }
 
-    /** False for the only store of a node, on a large disk, while no family comes or goes. */
+    /**
+     * False for the only store of a node, on a large disk, while no buffer is sealed and no family
+     * comes or goes.
+     */
     boolean mayHaveWork() {
         RocksDatabase database = databases.current();
-        return share.isShared()
+        return database.buffers().hasSealed()
+                || share.isShared()
                 || database.compactions().mayLackScale()
                 || database.pool().hasDropped()
                 || database.pool().spares() < SPARES_MIN;
     }
 
     /**
-     * Called once a second, under the lock for queries. Starts a round if the free space calls for
-     * one, or if dropped families have waited for long, however few they are.
+     * Called once a second, under the lock for queries. Starts a round if the free space or a
+     * sealed buffer calls for one, or if dropped families have waited for long, however few they
+     * are.
      */
     void check(long freeBytes) throws IOException {
         RocksDatabase current = databases.current();
@@ -102,7 +107,9 @@ final class StoreUpkeep {
         int checks =
                 checksWithDropped.updateAndGet(
                         before -> current.removableFamilies().isEmpty() ? 0 : before + 1);
-        if (current.compactions().needsRescaling(freeBytes) || checks >= CHECKS_MAX) {
+        if (current.compactions().needsRescaling(freeBytes)
+                || current.buffers().hasSealed()
+                || checks >= CHECKS_MAX) {
             thread.execute(this::run);
         }
     }
@@ -117,10 +124,11 @@ final class StoreUpkeep {
                         return false;
                     }
                     current.compactions().rescale(current.handles());
+                    boolean isDrained = current.tryDrainBuffers();
                     if (current.hasUnflushedWrites() || !current.removableFamilies().isEmpty()) {
                         current.flush();
                     }
-                    return current.compactions().advance(current.handles());
+                    return current.compactions().advance(current.handles()) && isDrained;
                 });
     }
 
@@ -143,6 +151,7 @@ final class StoreUpkeep {
     }
 
     private void tidy(RocksDatabase database) throws IOException {
+        database.tryWriteSealed();
         database.compactions().rescale(database.handles());
         share.tidy(database);
         List<Family> dropped = database.removableFamilies();

@@ -46,25 +46,17 @@ final class WriteBacklog implements AutoCloseable {
     void add(EncodedBatch batch) throws IOException {
         try {
             for (Row entry : batch.entries()) {
-                Bytes value = entry.value();
-                add(
-                        entry.family(),
-                        entry.key().toByteArray(),
-                        value == null ? null : value.toByteArray());
+                add(entry);
             }
         } catch (RocksDBException e) {
             throw db.failure("cannot keep a write in memory", e);
         }
     }
 
-    private void add(int number, byte[] key, byte @Nullable [] value) throws RocksDBException {
-        ColumnFamilyHandle family = families.computeIfAbsent(number, db.handles()::get);
-        if (value == null) {
-            writes.delete(family, key);
-        } else {
-            writes.put(family, key, value);
-        }
-        bytes += ENTRY_BYTES + key.length + (value == null ? 0 : value.length);
+    private void add(Row row) throws RocksDBException {
+        db.addTo(writes, row);
+        families.computeIfAbsent(row.family(), db.handles()::get);
+        bytes += ENTRY_BYTES + row.bytes();
     }
 
     /** An independent copy, for a view that outlives the next write. */
@@ -76,10 +68,8 @@ final class WriteBacklog implements AutoCloseable {
                     for (entries.seekToFirst(); entries.isValid(); entries.next()) {
                         WBWIRocksIterator.WriteEntry entry = entries.entry();
                         boolean isPut = entry.getType() == WBWIRocksIterator.WriteType.PUT;
-                        copy.add(
-                                family.getKey(),
-                                bytesOf(entry.getKey()),
-                                isPut ? bytesOf(entry.getValue()) : null);
+                        Bytes value = isPut ? bytesOf(entry.getValue()) : null;
+                        copy.add(new Row(family.getKey(), bytesOf(entry.getKey()), value));
                     }
                 }
             }
@@ -93,12 +83,12 @@ final class WriteBacklog implements AutoCloseable {
     /**
      * @param slice null for an empty value
      */
-    private static byte[] bytesOf(@Nullable DirectSlice slice) {
+    private static Bytes bytesOf(@Nullable DirectSlice slice) {
         byte[] copy = new byte[slice == null ? 0 : slice.size()];
         if (slice != null && copy.length > 0) {
             slice.data().get(copy);
         }
-        return copy;
+        return Bytes.wrap(copy);
     }
 
     byte @Nullable [] get(ColumnFamilyHandle family, ReadOptions reading, byte[] key)

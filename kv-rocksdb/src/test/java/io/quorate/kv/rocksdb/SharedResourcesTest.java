@@ -53,6 +53,7 @@ class SharedResourcesTest {
     private static void check(RocksKvStore store, int times) {
         for (int i = 0; i < times; i++) {
             store.resumeWrites();
+            store.upkeep().run();
         }
         store.upkeep().run();
     }
