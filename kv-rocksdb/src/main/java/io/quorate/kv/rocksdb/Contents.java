@@ -3,10 +3,7 @@ package io.quorate.kv.rocksdb;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvCursor;
-import io.quorate.kv.StoreSize;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
@@ -76,14 +73,5 @@ record Contents(NativeDatabase db, @Nullable WriteBacklog backlog, WriteBuffers.
         public void close() {
             stored.close();
         }
-    }
-
-    /** The size of a family's keys and values, without the backlog. */
-    StoreSize size(Family family) throws IOException {
-        Map<Bytes, Row> newer = new HashMap<>();
-        for (RowBuffer.Prefix buffer : buffered.of(family.number())) {
-            buffer.newestRows(family.number()).forEach(row -> newer.put(row.key(), row));
-        }
-        return db.size(family.handle(), newer);
     }
 }

@@ -41,28 +41,31 @@ final class FamilySizes {
 
     private final Map<Integer, Known> known = new ConcurrentHashMap<>();
 
-    private record Known(long changes, StoreSize estimate, StoreSize size) {}
+    private record Known(long changes, long bufferedVersion, StoreSize estimate, StoreSize size) {}
 
     /**
      * The size of a family.
      *
      * @param changes a counter that changes with each write to the family's memtable
      * @param estimate the size that RocksDB estimates
-     * @param newer the rows that RocksDB may not have yet, by their keys
+     * @param buffered the rows that RocksDB may not have yet
      */
     StoreSize of(
             NativeDatabase db,
             ColumnFamilyHandle family,
             long changes,
             StoreSize estimate,
-            Map<Bytes, Row> newer)
+            WriteBuffers.State buffered)
             throws IOException {
-        if (!newer.isEmpty()) {
-            return count(db, family, estimate, newer.keySet()).plus(sizeOf(newer.values()));
-        }
         Known last = known.get(family.getID());
-        if (last == null || last.changes != changes || !last.estimate.equals(estimate)) {
-            last = new Known(changes, estimate, count(db, family, estimate, Set.of()));
+        long version = buffered.versionOf(family.getID());
+        if (last == null
+                || last.changes != changes
+                || last.bufferedVersion != version
+                || !last.estimate.equals(estimate)) {
+            Map<Bytes, Row> newer = buffered.newestRows(family.getID());
+            StoreSize older = count(db, family, estimate, newer.keySet());
+            last = new Known(changes, version, estimate, older.plus(sizeOf(newer.values())));
             known.put(family.getID(), last);
         }
         return last.size;

@@ -462,9 +462,9 @@ final class NativeDatabase {
     /**
      * The size of keys and values; exact for a small family, and otherwise an estimate.
      *
-     * @param newer the family's rows that RocksDB may not have yet, by their keys
+     * @param buffered the rows that RocksDB may not have yet
      */
-    StoreSize size(ColumnFamilyHandle family, Map<Bytes, Row> newer) throws IOException {
+    StoreSize size(ColumnFamilyHandle family, WriteBuffers.State buffered) throws IOException {
         try {
             long changes = db.getLongProperty(family, "rocksdb.num-entries-active-mem-table");
             StoreSize estimate =
@@ -473,7 +473,7 @@ final class NativeDatabase {
                             db.getLongProperty(family, "rocksdb.estimate-live-data-size")
                                     + db.getLongProperty(
                                             family, "rocksdb.cur-size-all-mem-tables"));
-            return sizes.of(this, family, changes, estimate, newer);
+            return sizes.of(this, family, changes, estimate, buffered);
         } catch (RocksDBException e) {
             throw failure("cannot estimate its size", e);
         }

@@ -143,7 +143,7 @@ final class PendingWrite {
         Family family = existing(name);
         Optional<Set<Bytes>> keys =
                 database.pool().spares() + emptied.size() < FamilyPool.SPARES_MAX
-                        ? SmallFamily.keysOf(database.contents(), family, rows)
+                        ? SmallFamily.keysOf(database, family, rows)
                         : Optional.empty();
         if (keys.isPresent()) {
             for (Bytes key : keys.get()) {

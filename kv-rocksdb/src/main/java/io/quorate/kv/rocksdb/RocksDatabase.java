@@ -1,12 +1,12 @@
 package io.quorate.kv.rocksdb;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.HeldState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 
@@ -235,11 +235,8 @@ final class RocksDatabase {
         return !change.changesFamilies() && !db.mayRefuseWrites() && buffers.accepts(change.rows());
     }
 
-    /**
-     * Hands the buffered writes to RocksDB, and waits while that has stopped writes. The caller
-     * holds the lock for writes, or the one that fixes the families.
-     */
-    void drainBuffers() throws IOException {
+    /** Hands the buffered writes to RocksDB, and waits while that has stopped writes. */
+    private void drainBuffers() throws IOException {
         buffers.drain(this::writeUnlogged);
     }
 
@@ -249,30 +246,28 @@ final class RocksDatabase {
         return true;
     }
 
-    /**
-     * Hands the sealed buffer to RocksDB, if that needs no wait. The caller holds the lock that
-     * fixes the families, which ending a stop of writes may need.
-     *
-     * @return whether that buffer is gone
-     */
-    boolean tryWriteSealed() throws IOException {
-        return buffers.tryWriteSealed(
-                (batch, batchPosition) -> {
-                    boolean isWritten = db.tryWriteUnlogged(batch);
-                    if (isWritten) {
-                        acceptedPosition = batchPosition;
-                    }
-                    return isWritten;
-                });
+    private boolean tryWriteUnlogged(EncodedBatch batch, long batchPosition) throws IOException {
+        boolean isWritten = db.tryWriteUnlogged(batch);
+        if (isWritten) {
+            acceptedPosition = batchPosition;
+        }
+        return isWritten;
     }
 
-    /** As {@link #tryWriteSealed}, for both buffers. */
+    /**
+     * Hands the sealed buffer to RocksDB, if that needs no wait. The caller holds any of the
+     * store's locks.
+     */
+    void tryWriteSealed() throws IOException {
+        buffers.tryWriteSealed(this::tryWriteUnlogged);
+    }
+
+    /**
+     * Hands the buffered writes to RocksDB, and returns false if that has stopped writes. The
+     * caller holds any of the store's locks.
+     */
     boolean tryDrainBuffers() throws IOException {
-        if (!tryWriteSealed()) {
-            return false;
-        }
-        buffers.seal();
-        return tryWriteSealed();
+        return buffers.tryDrain(this::tryWriteUnlogged);
     }
 
     WriteBuffers buffers() {
@@ -298,10 +293,6 @@ final class RocksDatabase {
         cache.beginWrite(change.rows(), change.position());
         waiting.add(change.batch());
         applied(change);
-    }
-
-    boolean hasBacklog() {
-        return backlog != null;
     }
 
     /** The memory that the backlog takes. The caller holds the lock for writes. */
@@ -413,24 +404,35 @@ final class RocksDatabase {
      *     waiting for it
      */
     PinnedView view(long shownPosition, boolean abortable) throws IOException {
-        return views.open(opener(shownPosition, abortable), false);
-    }
-
-    /** Opens an abortable {@link #view} that {@link #abortHeldViews} closes. */
-    PinnedView hold(long shownPosition) throws IOException {
-        return views.open(opener(shownPosition, true), true);
-    }
-
-    private Supplier<PinnedView> opener(long shownPosition, boolean abortable) throws IOException {
         WriteBacklog waiting = backlog;
         WriteBacklog copy = waiting == null ? null : waiting.copy();
-        return () ->
-                new PinnedView(
-                        pin(copy),
-                        shownPosition,
-                        List.copyOf(families.values()),
-                        abortable,
-                        views::remove);
+        return views.open(() -> viewOf(pin(copy), shownPosition, abortable), false);
+    }
+
+    /**
+     * Opens an abortable {@link #view} that {@link #abortHeldViews} closes. There may be many of
+     * these, so they read RocksDB alone, and keep no buffer or backlog in memory.
+     *
+     * @return empty while RocksDB does not take the newest writes
+     */
+    Optional<HeldState> hold(long shownPosition) throws IOException {
+        if (backlog != null || !tryDrainBuffers()) {
+            return Optional.empty();
+        }
+        Contents stored = new Contents(db, null, WriteBuffers.State.EMPTY);
+        return Optional.of(
+                views.open(
+                        () ->
+                                viewOf(
+                                        new Contents.Pinned(stored, db.snapshot()),
+                                        shownPosition,
+                                        true),
+                        true));
+    }
+
+    private PinnedView viewOf(Contents.Pinned state, long shownPosition, boolean abortable) {
+        return new PinnedView(
+                state, shownPosition, List.copyOf(families.values()), abortable, views::remove);
     }
 
     /** Closes the views from {@link #hold}, after waiting for their readers. */

@@ -228,14 +228,8 @@ final class RocksKvStore implements KvStore {
     @Override
     public Optional<HeldState> hold() {
         // The position is read before the view is opened, so the view contains all writes up to
-        // that position. No view is pinned while writes wait for disk space in the WriteBacklog,
-        // since
-        // each view would need its own copy of them.
-        return locks.read(
-                () ->
-                        databases.current().hasBacklog()
-                                ? Optional.empty()
-                                : Optional.of(databases.current().hold(position)));
+        // that position.
+        return locks.read(() -> databases.current().hold(position));
     }
 
     @Override
@@ -260,7 +254,8 @@ final class RocksKvStore implements KvStore {
 
     @Override
     public StoreSize size(String columnFamily) {
-        return locks.read(() -> databases.current().contents().size(family(columnFamily)));
+        return locks.read(
+                () -> database().size(handle(columnFamily), databases.current().buffers().state()));
     }
 
     ColumnFamilyHandle handle(String columnFamily) {
@@ -420,7 +415,7 @@ final class RocksKvStore implements KvStore {
                 storeSkippedPosition();
                 RocksDatabase current = databases.current();
                 if (!current.tryDrainBuffers()) {
-                    // RocksDB has stopped writes, and no write waits for it any more.
+                    // A closing store waits for no stop of writes, so it tries to end that.
                     current.flush();
                 }
                 current.flushThrough(current.position());

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,7 @@ final class RowBuffer {
     private long[] slots = new long[SLOTS_MIN];
 
     private int keys;
+    private int rowCount;
 
     RowBuffer(int initialBytes) {
         data = ByteBuffer.allocate(initialBytes);
@@ -77,7 +79,8 @@ final class RowBuffer {
         for (Row row : rows) {
             add(row);
         }
-        return new Prefix(data, data.position(), position);
+        rowCount += rows.size();
+        return new Prefix(data, data.position(), rowCount, position);
     }
 
     private void add(Row row) {
@@ -163,20 +166,18 @@ final class RowBuffer {
         return address;
     }
 
-    private synchronized List<Integer> families() {
-        return List.copyOf(newestOfFamily.keySet());
-    }
-
     /** The buffer as it was after one write. The rows that it returns share its array. */
     final class Prefix {
 
         private final ByteBuffer rows;
         private final int end;
+        private final int count;
         private final long position;
 
-        private Prefix(ByteBuffer rows, int end, long position) {
+        private Prefix(ByteBuffer rows, int end, int count, long position) {
             this.rows = rows;
             this.end = end;
+            this.count = count;
             this.position = position;
         }
 
@@ -186,6 +187,10 @@ final class RowBuffer {
 
         int bytes() {
             return end;
+        }
+
+        int count() {
+            return count;
         }
 
         /** The log position of that write. */
@@ -209,26 +214,27 @@ final class RowBuffer {
                     size == NONE ? null : Bytes.wrap(rows.array(), valueAt, size));
         }
 
-        boolean hasRows(int family) {
-            return findFamily(family, end) != NONE;
+        /** 0 if a family has no row; higher after each further one. */
+        int versionOf(int family) {
+            return findFamily(family, end) + 1;
         }
 
-        /** The newest row of each key of a family, in no order. */
-        List<Row> newestRows(int family) {
-            List<Row> newest = new ArrayList<>();
+        /** Passes on the rows of a family, the newest first. */
+        void forEachRow(int family, Consumer<Row> visitor) {
             for (int at = findFamily(family, end); at != NONE; at = previousOfFamily(at)) {
-                if (findKey(family, keyAt(rows, at), end) == at) {
-                    newest.add(rowAt(at));
-                }
+                visitor.accept(rowAt(at));
             }
-            return newest;
         }
 
-        /** The newest row of each key, in no order. */
-        List<Row> newestRows() {
-            List<Row> newest = new ArrayList<>();
-            families().forEach(family -> newest.addAll(newestRows(family)));
-            return newest;
+        /** All rows, in the order of their writes. */
+        List<Row> rows() {
+            List<Row> all = new ArrayList<>(count);
+            for (int at = 0; at < end; ) {
+                Row row = rowAt(at);
+                all.add(row);
+                at += HEADER_BYTES + (int) row.bytes();
+            }
+            return all;
         }
 
         private int previousOfFamily(int address) {

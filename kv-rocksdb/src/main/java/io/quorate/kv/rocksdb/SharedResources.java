@@ -82,7 +82,7 @@ final class SharedResources {
         openRowBuffers.incrementAndGet();
     }
 
-    void onRowBufferSealed() {
+    void onRowBufferClosed() {
         openRowBuffers.decrementAndGet();
     }
 

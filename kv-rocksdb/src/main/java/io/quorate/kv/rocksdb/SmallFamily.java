@@ -27,7 +27,7 @@ final class SmallFamily {
     /**
      * The keys that a family may have once {@code unwritten} is written; empty if it is too large.
      */
-    static Optional<Set<Bytes>> keysOf(Contents contents, Family family, List<Row> unwritten)
+    static Optional<Set<Bytes>> keysOf(RocksDatabase database, Family family, List<Row> unwritten)
             throws IOException {
         Set<Bytes> keys = new HashSet<>();
         for (Row row : unwritten) {
@@ -35,13 +35,15 @@ final class SmallFamily {
                 keys.add(row.key());
             }
         }
-        FamilyLoad load = FamilyLoad.of(contents.db(), family.handle());
+        FamilyLoad load = FamilyLoad.of(database.rocks(), family.handle());
         if (load.memtableEntries() + keys.size() > ENTRIES_MAX
                 || load.tableBytes() > TABLE_BYTES_MAX) {
             return Optional.empty();
         }
-        try (ReadOptions reading = new ReadOptions();
-                Contents.Scan scan = contents.scan(family, reading, KeyRange.all(family.name()))) {
+        Contents.Pinned state = database.pin();
+        try (ReadOptions reading = new ReadOptions().setSnapshot(state.snapshot());
+                Contents.Scan scan =
+                        state.contents().scan(family, reading, KeyRange.all(family.name()))) {
             KvCursor stored = scan.cursor();
             long bytes = 0;
             for (stored.seek(Bytes.EMPTY); stored.isValid(); stored.next()) {
@@ -52,6 +54,8 @@ final class SmallFamily {
                     return Optional.empty();
                 }
             }
+        } finally {
+            database.rocks().release(state.snapshot());
         }
         return Optional.of(keys);
     }

@@ -7,6 +7,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,7 @@ final class StoreUpkeep {
     private final OpenDatabases databases;
     private final StoreLocks locks;
     private final StoreShare share;
+    private final long unflushedBytesMax;
 
     /** Has a thread only while there is work, and at most one round that waits. */
     private final ThreadPoolExecutor thread =
@@ -59,6 +61,12 @@ final class StoreUpkeep {
     /** The bytes that were written since the last round. Guarded by the lock for writes. */
     private long writtenBytes;
 
+    /** The bytes that were written since a round has found {@link #flushedPosition} changed. */
+    private final AtomicLong unflushedBytes = new AtomicLong();
+
+    /** Guarded by the lock that fixes the families. */
+    private long flushedPosition;
+
     /**
      * False until the store has taken enough writes to have a family that is too large to be
      * emptied.
@@ -68,12 +76,15 @@ final class StoreUpkeep {
     StoreUpkeep(OpenDatabases databases, StoreLocks locks, RocksTuning tuning) {
         this.databases = databases;
         this.locks = locks;
+        this.unflushedBytesMax = tuning.logged() ? Long.MAX_VALUE : tuning.backlogBytesMax() / 2;
         this.share = new StoreShare(tuning, () -> thread.execute(this::run));
     }
 
     /** Starts a round if a write calls for one. The caller holds the lock for writes. */
     void written(PendingWrite change) {
-        writtenBytes += RowBuffer.bytesOf(change.rows());
+        long bytes = WriteBacklog.bytesOf(change.rows());
+        unflushedBytes.addAndGet(bytes);
+        writtenBytes += bytes;
         if (writtenBytes >= ROUND_BYTES || !change.dropped().isEmpty()) {
             writtenBytes = 0;
             wantsSpares = true;
@@ -152,6 +163,7 @@ final class StoreUpkeep {
 
     private void tidy(RocksDatabase database) throws IOException {
         database.tryWriteSealed();
+        limitUnflushedWrites(database);
         database.compactions().rescale(database.handles());
         share.tidy(database);
         List<Family> dropped = database.removableFamilies();
@@ -164,6 +176,20 @@ final class StoreUpkeep {
         if (wantsSpares && database.pool().spares() < SPARES_MIN) {
             // A client that has dropped several families is likely to go on.
             database.reserveFamilies(SPARES_MIN + Math.min(DROPPED_MAX, 2 * dropped.size()));
+        }
+    }
+
+    /**
+     * Rows that are overwritten in a buffer fill no memtable. But a restart applies them again, on
+     * a full disk into the {@link WriteBacklog}, so they must lead to a flush too.
+     */
+    private void limitUnflushedWrites(RocksDatabase database) throws IOException {
+        long flushed = DatabaseMetadata.flushedPosition(database.rocks());
+        if (flushed != flushedPosition) {
+            flushedPosition = flushed;
+            unflushedBytes.set(0);
+        } else if (unflushedBytes.get() >= unflushedBytesMax) {
+            database.flush();
         }
     }
 

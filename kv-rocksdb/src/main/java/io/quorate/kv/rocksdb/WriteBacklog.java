@@ -3,6 +3,7 @@ package io.quorate.kv.rocksdb;
 import io.quorate.api.Bytes;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
@@ -40,6 +41,15 @@ final class WriteBacklog implements AutoCloseable {
 
     /** The memory that the writes take. */
     long bytes() {
+        return bytes;
+    }
+
+    /** The memory that these rows would take. */
+    static long bytesOf(List<Row> rows) {
+        long bytes = 0;
+        for (Row row : rows) {
+            bytes += ENTRY_BYTES + row.bytes();
+        }
         return bytes;
     }
 

@@ -1,9 +1,14 @@
 package io.quorate.kv.rocksdb;
 
+import com.google.common.collect.Lists;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.quorate.api.Bytes;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -38,6 +43,8 @@ final class WriteBuffers {
      */
     record State(RowBuffer.@Nullable Prefix open, RowBuffer.@Nullable Prefix sealed, long epoch) {
 
+        static final State EMPTY = new State(null, null, 0);
+
         /** The newest row of a key; null if there is none. */
         @Nullable Row get(int family, Bytes key) {
             Row row = open == null ? null : open.get(family, key);
@@ -47,23 +54,46 @@ final class WriteBuffers {
         /** The buffers that have rows of a family, the older one first. */
         List<RowBuffer.Prefix> of(int family) {
             List<RowBuffer.Prefix> found = new ArrayList<>(2);
-            if (sealed != null && sealed.hasRows(family)) {
+            if (sealed != null && sealed.versionOf(family) > 0) {
                 found.add(sealed);
             }
-            if (open != null && open.hasRows(family)) {
+            if (open != null && open.versionOf(family) > 0) {
                 found.add(open);
             }
             return found;
         }
+
+        /** The newest row of each key of a family. */
+        Map<Bytes, Row> newestRows(int family) {
+            Map<Bytes, Row> newest = new HashMap<>();
+            for (RowBuffer.Prefix buffer : Lists.reverse(of(family))) {
+                buffer.forEachRow(family, row -> newest.putIfAbsent(row.key(), row));
+            }
+            return newest;
+        }
+
+        /** A number that changes whenever the rows of a family do; 0 if it has none. */
+        long versionOf(int family) {
+            if (of(family).isEmpty()) {
+                return 0;
+            }
+            return ((epoch + 1) << Integer.SIZE) + (open == null ? 0 : open.versionOf(family));
+        }
     }
+
+    /** A buffer has at most one row for this many bytes of its size, which bounds its indexes. */
+    private static final int BYTES_PER_ROW = 256;
+
+    /** Long enough for another thread to write a buffer, unless RocksDB has stopped writes. */
+    private static final Duration DRAIN_WAIT = Duration.ofSeconds(1);
 
     private final SharedResources shared;
 
-    /** Held while the sealed buffer is written. It is taken before this object's lock. */
+    /** Held while buffers are written. It is taken before this object's lock. */
     private final Lock draining = new ReentrantLock();
 
     /** Replaced under this object's lock. */
-    private volatile State state = new State(null, null, 0);
+    private volatile State state = State.EMPTY;
 
     /** The failure of a buffer's write, which is never tried again. */
     private volatile @Nullable IOException failure;
@@ -95,7 +125,11 @@ final class WriteBuffers {
 
     /** Whether these rows fit into an empty buffer. */
     boolean accepts(List<Row> rows) {
-        return RowBuffer.bytesOf(rows) <= shared.rowBufferBytesOfOne();
+        return fits(RowBuffer.bytesOf(rows), rows.size(), shared.rowBufferBytesOfOne());
+    }
+
+    private static boolean fits(long bytes, int rows, int bytesMax) {
+        return bytes <= bytesMax && rows <= bytesMax / BYTES_PER_ROW;
     }
 
     /**
@@ -108,9 +142,19 @@ final class WriteBuffers {
         requireNoFailure();
         RowBuffer.Prefix open = state.open;
         int bytesMax = shared.rowBufferBytesOfOne();
-        boolean isFull = open != null && open.bytes() + RowBuffer.bytesOf(rows) > bytesMax;
+        boolean isFull =
+                open != null
+                        && !fits(
+                                open.bytes() + RowBuffer.bytesOf(rows),
+                                open.count() + rows.size(),
+                                bytesMax);
         if (isFull) {
-            writeSealed(target);
+            draining.lock();
+            try {
+                writeSealed(target);
+            } finally {
+                draining.unlock();
+            }
             seal();
         }
         append(rows, position, isFull ? bytesMax : 0, bytesMax);
@@ -130,7 +174,7 @@ final class WriteBuffers {
     synchronized void seal() {
         if (state.open != null && state.sealed == null) {
             state = new State(null, state.open, state.epoch + 1);
-            shared.onRowBufferSealed();
+            shared.onRowBufferClosed();
         }
     }
 
@@ -139,49 +183,60 @@ final class WriteBuffers {
     }
 
     /**
-     * Writes all that was added before this call.
+     * Writes all that was added before this call. No other thread writes a buffer in between, since
+     * its target may be another one.
      *
      * @param target waits until it can write
      */
     void drain(Target target) throws IOException {
-        writeSealed(target);
-        seal();
-        writeSealed(target);
-    }
-
-    private void writeSealed(Target target) throws IOException {
         draining.lock();
         try {
-            write(target);
+            writeBoth(target);
         } finally {
             draining.unlock();
         }
     }
 
     /**
-     * Writes the sealed buffer, unless another thread is doing that.
-     *
-     * @return whether no buffer that was sealed before this call is left
+     * As {@link #drain}, but returns false if the target cannot write, or another thread waits for
+     * it.
      */
-    boolean tryWriteSealed(Target target) throws IOException {
-        if (!draining.tryLock()) {
+    boolean tryDrain(Target target) throws IOException {
+        if (!Uninterruptibles.tryLockUninterruptibly(draining, DRAIN_WAIT)) {
             return false;
         }
         try {
-            return write(target);
+            return writeBoth(target);
         } finally {
             draining.unlock();
         }
     }
 
-    private boolean write(Target target) throws IOException {
+    private boolean writeBoth(Target target) throws IOException {
+        boolean isWritten = writeSealed(target);
+        seal();
+        return isWritten && writeSealed(target);
+    }
+
+    /** Writes the sealed buffer, if the target can, and no other thread is writing one. */
+    void tryWriteSealed(Target target) throws IOException {
+        if (draining.tryLock()) {
+            try {
+                writeSealed(target);
+            } finally {
+                draining.unlock();
+            }
+        }
+    }
+
+    private boolean writeSealed(Target target) throws IOException {
         requireNoFailure();
         RowBuffer.Prefix sealed = state.sealed;
         if (sealed == null) {
             return true;
         }
         EncodedBatch batch = new EncodedBatch();
-        batch.addSorted(sealed.newestRows());
+        batch.addSorted(sealed.rows());
         DatabaseMetadata.putPosition(batch, sealed.position());
         try {
             if (!target.write(batch, sealed.position())) {
@@ -209,9 +264,10 @@ final class WriteBuffers {
     }
 
     /** Forgets all rows, when the database is no longer the current one. */
-    void discard() {
-        removeSealed();
-        seal();
-        removeSealed();
+    synchronized void discard() {
+        if (state.open != null) {
+            shared.onRowBufferClosed();
+        }
+        state = new State(null, null, state.epoch + 1);
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.kv.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Settings;
 import io.quorate.api.StateSnapshot;
 import io.quorate.kv.HeldState;
 import io.quorate.kv.KeyRange;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDBException;
 
 /** A store whose rows are spread over RocksDB, a sealed buffer and an open one. */
@@ -136,13 +139,16 @@ final class BufferedWritesTest {
         return seen;
     }
 
-    @Test
-    void aHeldStateStaysAsItWas() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHeldStateStaysAsItWas(boolean isForExport) {
         for (int round = 0; round < 20; round++) {
             fillAllLayers();
             long seed = round;
             List<Object> expected = model.read(view -> walk(view, seed));
-            try (HeldState held = store.hold().orElseThrow()) {
+            try (HeldState held =
+                    (isForExport ? store.holdForExport() : store.hold()).orElseThrow()) {
+                assertThat(store.current().buffers().hasSealed()).isEqualTo(isForExport);
                 for (int i = 0; i < 10; i++) {
                     advance();
                     store.read(view -> walk(view, seed));
@@ -237,6 +243,21 @@ final class BufferedWritesTest {
         store.resumeWrites();
         store.upkeep().run();
         assertThat(rowsInMemtable()).isEqualTo(10);
+    }
+
+    @Test
+    void overwritesThatFillNoMemtableAreFlushedBeforeTheyOutgrowTheBacklog() throws IOException {
+        store.close();
+        Settings defaults = Settings.defaults(new RocksKvStoreProvider());
+        RocksTuning tuning = RocksTuning.of(defaults, false, 64 << 20, 1_024);
+        store = RocksKvStore.open(scratch.resolve("store"), tuning);
+        long opened = store.appliedPosition();
+        String value = "v".repeat(1_000);
+        for (long bytes = 0; bytes < tuning.backlogBytesMax() * 2 / 3; bytes += value.length()) {
+            apply(Stores.put(OTHER, "hot", value));
+            store.upkeep().run();
+        }
+        assertThat(DatabaseMetadata.flushedPosition(store.database())).isGreaterThan(opened);
     }
 
     private long rowsInMemtable() throws RocksDBException {

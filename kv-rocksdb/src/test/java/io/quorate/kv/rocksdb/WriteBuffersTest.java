@@ -57,7 +57,7 @@ final class WriteBuffersTest {
         addThrough(4);
         StoreFullException full = new StoreFullException("no space", null);
         assertThatThrownBy(() -> buffers.add(rows(5), 5, failing(full))).isSameAs(full);
-        assertThat(buffers.tryWriteSealed((batch, position) -> false)).isFalse();
+        assertThat(buffers.tryDrain((batch, position) -> false)).isFalse();
         assertThat(buffers.state().get(FAMILY, key(1))).isNotNull();
         assertThat(buffers.state().get(FAMILY, key(5))).isNull();
         buffers.drain(working);
@@ -73,6 +73,15 @@ final class WriteBuffersTest {
         assertThatThrownBy(() -> buffers.drain(working)).isSameAs(failure);
         assertThat(written).isEmpty();
         assertThat(buffers.state().get(FAMILY, key(1))).isNotNull();
+    }
+
+    @Test
+    void tinyRowsFillABufferByTheirNumber() throws IOException {
+        for (long position = 1; position <= 10; position++) {
+            assertThat(buffers.hasSealed()).isFalse();
+            buffers.add(List.of(new Row(FAMILY, key(position), null)), position, working);
+        }
+        assertThat(buffers.hasSealed()).isTrue();
     }
 
     @Test

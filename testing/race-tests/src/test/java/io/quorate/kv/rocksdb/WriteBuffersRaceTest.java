@@ -59,6 +59,27 @@ class WriteBuffersRaceTest {
                 });
     }
 
+    @RaceTest(
+            @Planted(
+                    in = WriteBuffers.class,
+                    right = "boolean isWritten = writeSealed(target); seal();",
+                    wrong =
+                            "boolean isWritten = writeSealed(target); draining.unlock(); draining.lock(); seal();"))
+    void noBufferOvertakesOneThatHasGoneToTheBacklog() {
+        explore(
+                100,
+                () -> {
+                    Store store = new Store();
+                    store.write(1);
+                    store.buffers.seal();
+                    store.write(2);
+                    concurrently(
+                            () -> store.buffers.drain((batch, position) -> true),
+                            () -> store.buffers.drain(store::accept));
+                    check(store.rows != 1, "both buffers have the same target");
+                });
+    }
+
     /** Each write has a family of its own, whose number is its position. */
     private static final class Store {
         final WriteBuffers buffers = new WriteBuffers(new SharedResources(0, 0, 1 << 20, 0));
