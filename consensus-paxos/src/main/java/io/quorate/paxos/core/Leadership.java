@@ -254,8 +254,7 @@ final class Leadership {
      */
     void flush(Acceptor acceptor, Effects<PaxosMessage> effects) {
         broadcast.onCommitted(committed());
-        if (reads.needRound(broadcast.seq())
-                || (!reads.isEmpty() && broadcast.isReadRoundRepeatDue())) {
+        if (reads.needRound(broadcast.seq()) || (hasReads() && broadcast.isReadRoundRepeatDue())) {
             broadcast.sendReadRound(committed(), effects);
         }
         if (!unsent.isEmpty()) {
@@ -281,7 +280,7 @@ final class Leadership {
 
     /** Whether the next tick repeats a round for reads that left peers out. */
     boolean isNextTickUrgent() {
-        return !reads.isEmpty() && broadcast.isReadRoundPartial();
+        return hasReads() && broadcast.isReadRoundPartial();
     }
 
     void heartbeat(Effects<PaxosMessage> effects) {
