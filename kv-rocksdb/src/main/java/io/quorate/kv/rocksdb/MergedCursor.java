@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvCursor;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +66,7 @@ final class MergedCursor implements KvCursor {
         buffered = null;
         for (Bytes key = bufferedKey; key != null && !isOlderBefore(key); key = bufferedKey) {
             Row row = buffer.get(family, key);
-            if (row != null && key.equals(olderKey)) {
+            if (row != null && Objects.equals(key, olderKey)) {
                 stepOlder();
             }
             bufferedKey = isReverse ? keys.lower(key) : keys.higher(key);

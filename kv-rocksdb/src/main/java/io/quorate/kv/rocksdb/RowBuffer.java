@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.support.KeyHash;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +73,10 @@ final class RowBuffer {
         int needed = Math.toIntExact(data.position() + bytesOf(rows));
         if (needed > data.capacity()) {
             int capacity = Math.max(needed, Math.min(bytesMax, 4 * data.capacity()));
-            data = ByteBuffer.wrap(Arrays.copyOf(data.array(), capacity)).position(data.position());
+            data =
+                    ByteBuffer.allocate(capacity)
+                            .put(0, data, 0, data.position())
+                            .position(data.position());
         }
         for (Row row : rows) {
             add(row);
@@ -144,7 +146,11 @@ final class RowBuffer {
     }
 
     private static Bytes keyAt(ByteBuffer rows, int address) {
-        return Bytes.wrap(rows.array(), address + HEADER_BYTES, rows.getInt(address + KEY_SIZE));
+        return part(rows, address + HEADER_BYTES, rows.getInt(address + KEY_SIZE));
+    }
+
+    private static Bytes part(ByteBuffer rows, int at, int size) {
+        return Bytes.wrap(rows.array(), rows.arrayOffset() + at, size);
     }
 
     /** The address of a key's newest row below {@code end}, or {@link #NONE}. */
@@ -211,7 +217,7 @@ final class RowBuffer {
             return new Row(
                     rows.getInt(address + FAMILY),
                     key,
-                    size == NONE ? null : Bytes.wrap(rows.array(), valueAt, size));
+                    size == NONE ? null : part(rows, valueAt, size));
         }
 
         /** 0 if a family has no row; higher after each further one. */
