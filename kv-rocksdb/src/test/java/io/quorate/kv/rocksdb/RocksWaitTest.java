@@ -96,6 +96,20 @@ final class RocksWaitTest {
                 .hasCause(new ConsensusError.Closed().asException());
     }
 
+    @Test
+    void aStoreThatClosesWhileWritesAreStoppedKeepsItsBufferedOnes() throws Exception {
+        store.database().abortWaits();
+        assertDiskIsFull(this::writeUntilThatFails);
+        Stores.apply(store, Stores.put(Stores.MAIN, "buffered", "v"));
+        CompletableFuture<Void> closing = inOwnThread(store::close);
+        await(() -> isClosed(store));
+        db.continueBackgroundWork();
+        closing.get(30, TimeUnit.SECONDS);
+        try (KvStore reopened = Stores.open(scratch.resolve("a"), false)) {
+            assertThat(Stores.get(reopened, Stores.MAIN, "buffered")).contains("v");
+        }
+    }
+
     /** Otherwise each try leaves one behind. */
     @Test
     void aColumnFamilyThatWaitsForSpaceIsCreatedOnce() throws Exception {
