@@ -53,7 +53,8 @@ class ReplicatedCodeTest {
      * table.
      */
     private static final Pattern EXEMPT =
-            Pattern.compile("io.quorate.kv.state.(RunFactory.ofQuery|HeldRanges\\.).*");
+            Pattern.compile(
+                    "io.quorate.kv.state.(RunFactory.ofQuery|HeldRanges\\.|KeyHash.<clinit>).*");
 
     private static JavaClasses replicated;
 

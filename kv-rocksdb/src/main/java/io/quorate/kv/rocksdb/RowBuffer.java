@@ -1,7 +1,7 @@
 package io.quorate.kv.rocksdb;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.support.KeyHash;
+import io.quorate.kv.state.KeyHash;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,6 @@
 package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.support.KeyHash;
 import io.quorate.kv.StoreSize;
 import java.util.HashMap;
 import java.util.List;

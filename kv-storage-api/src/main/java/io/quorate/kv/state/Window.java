@@ -1,7 +1,6 @@
 package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.support.KeyHash;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvView;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.support.KeyHash;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;

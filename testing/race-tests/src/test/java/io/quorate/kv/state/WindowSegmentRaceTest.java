@@ -5,7 +5,6 @@ import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.support.KeyHash;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package io.quorate.api.support;
+package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
 import java.util.concurrent.ThreadLocalRandom;
