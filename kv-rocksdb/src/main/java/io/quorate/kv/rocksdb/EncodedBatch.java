@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -21,12 +20,6 @@ final class EncodedBatch {
 
     /** Added to an entry's type tag if the entry includes the number of its column family. */
     private static final byte IN_FAMILY = 4;
-
-    private static final Comparator<Row> BY_FAMILY_AND_KEY =
-            (one, other) ->
-                    one.family() == other.family()
-                            ? one.key().compareTo(other.key())
-                            : Integer.compare(one.family(), other.family());
 
     private final List<Row> entries = new ArrayList<>();
     private int size = HEADER_BYTES;
@@ -51,16 +44,10 @@ final class EncodedBatch {
 
     /**
      * Adds rows in the order of their keys, since RocksDB inserts a row faster if it is near the
-     * previous one. Of several rows for one key, only the last is kept. Sorts the list.
+     * previous one. Of several rows for one key, only the last is kept.
      */
     void addSorted(List<Row> rows) {
-        rows.sort(BY_FAMILY_AND_KEY);
-        for (int i = 0; i < rows.size(); i++) {
-            if (i + 1 == rows.size()
-                    || BY_FAMILY_AND_KEY.compare(rows.get(i), rows.get(i + 1)) != 0) {
-                add(rows.get(i));
-            }
-        }
+        RowSort.forEachLast(rows, this::add);
     }
 
     /** The size of the encoded batch. */

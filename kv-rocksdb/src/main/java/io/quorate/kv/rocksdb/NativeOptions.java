@@ -1,6 +1,8 @@
 package io.quorate.kv.rocksdb;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
@@ -174,7 +176,15 @@ final class NativeOptions implements AutoCloseable {
      * derived from such an object.
      */
     private ColumnFamilyOptions familyOptions() {
-        try (Options combined = new Options()) {
+        Properties hinted = new Properties();
+        // Batches are sorted, so a memtable searches each key's place from that of the key before.
+        // RocksDB's Java API has no setter for this.
+        hinted.setProperty("memtable_insert_with_hint_prefix_extractor", "rocksdb.CappedPrefix.0");
+        try (DBOptions unused = new DBOptions();
+                ColumnFamilyOptions parsed =
+                        Objects.requireNonNull(
+                                ColumnFamilyOptions.getColumnFamilyOptionsFromProps(hinted));
+                Options combined = new Options(unused, parsed)) {
             combined.setTablePropertiesCollectorFactory(List.of(deletions));
             return new ColumnFamilyOptions(combined);
         }

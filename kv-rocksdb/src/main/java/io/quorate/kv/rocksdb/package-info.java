@@ -22,9 +22,9 @@
  *   <li>Options, Bloom filters and caches: {@code NativeOptions}, from the settings in {@code
  *       RocksTuning}. {@code RowCache} serves reads of single keys. {@code SharedResources} has the
  *       memory that the stores of a node share.
- *   <li>Writing: {@code Writes}, {@code PendingWrite}, {@code EncodedBatch}. {@code WriteBuffers}
- *       gathers small writes in a {@code RowBuffer}. {@code FamilyPool} and {@code StoreUpkeep}
- *       provide the families.
+ *   <li>Writing: {@code Writes}, {@code PendingWrite}, {@code EncodedBatch}, {@code RowSort}.
+ *       {@code WriteBuffers} gathers small writes in a {@code RowBuffer}. {@code FamilyPool} and
+ *       {@code StoreUpkeep} provide the families.
  *   <li>Reading: {@code QueryView}, {@code PinnedView}, {@code RangeReader}, {@code RocksCursor}.
  *       {@code Contents} and {@code MergedCursor} add the buffered rows.
  *   <li>Snapshots: {@code RocksSnapshot}, as files {@code LiveFiles} and {@link
