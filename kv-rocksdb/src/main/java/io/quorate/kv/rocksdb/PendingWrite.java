@@ -46,6 +46,7 @@ final class PendingWrite {
     private boolean familiesChanged;
     private boolean isComplete;
     private long position;
+    private long rowBytes;
 
     /** The outcome that all successful operations at the current position share. */
     private KvOutcome.Done done = new KvOutcome.Done(0);
@@ -99,14 +100,14 @@ final class PendingWrite {
                 @Override
                 public Remainder onPut(KvOperation.Put put) {
                     int family = existing(put.columnFamily()).number();
-                    rows.add(new Row(family, put.key(), put.value()));
+                    addRow(new Row(family, put.key(), put.value()));
                     return NOTHING;
                 }
 
                 @Override
                 public Remainder onDelete(KvOperation.Delete delete) {
                     int family = existing(delete.columnFamily()).number();
-                    rows.add(new Row(family, delete.key(), null));
+                    addRow(new Row(family, delete.key(), null));
                     return NOTHING;
                 }
 
@@ -120,6 +121,11 @@ final class PendingWrite {
                     return () -> dropFamily(drop.columnFamily());
                 }
             };
+
+    private void addRow(Row row) {
+        rows.add(row);
+        rowBytes += row.bytes();
+    }
 
     private void createFamily(String name) throws IOException {
         Family family = emptyFamily(name);
@@ -147,7 +153,7 @@ final class PendingWrite {
                         : Optional.empty();
         if (keys.isPresent()) {
             for (Bytes key : keys.get()) {
-                rows.add(new Row(family.number(), key, null));
+                addRow(new Row(family.number(), key, null));
             }
             emptied.add(family);
         } else {
@@ -187,6 +193,11 @@ final class PendingWrite {
     /** The rows that are written. If several have the same key, the last one wins. */
     List<Row> rows() {
         return rows;
+    }
+
+    /** The size of their keys and values. */
+    long rowBytes() {
+        return rowBytes;
     }
 
     long position() {

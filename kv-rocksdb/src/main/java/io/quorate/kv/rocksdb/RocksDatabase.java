@@ -113,7 +113,7 @@ final class RocksDatabase {
      * The data that queries read: RocksDB together with the buffers and the backlog. Valid only
      * while the caller holds the lock for queries or the lock for writes.
      */
-    Contents contents() {
+    private Contents contents() {
         return new Contents(db, backlog, buffers.state());
     }
 
@@ -221,7 +221,7 @@ final class RocksDatabase {
             durablePosition = position;
             acceptedPosition = position;
         } else if (mayBuffer(change)) {
-            buffers.add(change.rows(), change.position(), this::writeUnlogged);
+            buffers.add(change.rows(), change.rowBytes(), change.position(), this::writeUnlogged);
             applied(change);
         } else {
             drainBuffers();
@@ -232,7 +232,9 @@ final class RocksDatabase {
     }
 
     private boolean mayBuffer(PendingWrite change) {
-        return !change.changesFamilies() && !db.mayRefuseWrites() && buffers.accepts(change.rows());
+        return !change.changesFamilies()
+                && !db.mayRefuseWrites()
+                && buffers.accepts(change.rows(), change.rowBytes());
     }
 
     /** Hands the buffered writes to RocksDB, and waits while that has stopped writes. */

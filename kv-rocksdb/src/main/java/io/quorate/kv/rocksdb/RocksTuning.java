@@ -114,7 +114,7 @@ record RocksTuning(
                             AUTOMATIC,
                             0,
                             16L << 30,
-                            "The memory for unflushed changes, at least 64 KiB. When it is full, all column families are flushed. An eighth of it, at most 16 MiB, is for buffers in the Java heap. All namespaces of the node share it: beyond it, the one with the most changes is flushed. It is no limit: up to three times as much is in use during flushes, and up to six times on a full disk. 0 takes a 32nd of the memory of the machine or container, at most 128 MiB."),
+                            "The memory for unflushed changes, at least 64 KiB. When it is full, all column families are flushed. In a cluster, an eighth of it, at most 16 MiB, is for buffers in the Java heap. All namespaces of the node share it: beyond it, the one with the most changes is flushed. It is no limit: up to three times as much is in use during flushes, and up to six times on a full disk. 0 takes a 32nd of the memory of the machine or container, at most 128 MiB."),
                     Setting.choice(
                             "compression", "How files are compressed.", "lz4", "zstd", "none"),
                     Setting.number(

@@ -55,13 +55,9 @@ final class RowBuffer {
         data = ByteBuffer.allocate(initialBytes);
     }
 
-    /** The space that these rows take. */
-    static long bytesOf(List<Row> rows) {
-        long bytes = 0;
-        for (Row row : rows) {
-            bytes += HEADER_BYTES + row.bytes();
-        }
-        return bytes;
+    /** The space that rows take whose keys and values have this size. */
+    static long bytesOf(List<Row> rows, long rowBytes) {
+        return (long) HEADER_BYTES * rows.size() + rowBytes;
     }
 
     /**
@@ -69,8 +65,8 @@ final class RowBuffer {
      *
      * @param bytesMax the array grows beyond this size only if the rows need it
      */
-    synchronized Prefix add(List<Row> rows, long position, int bytesMax) {
-        int needed = Math.toIntExact(data.position() + bytesOf(rows));
+    synchronized Prefix add(List<Row> rows, long rowBytes, long position, int bytesMax) {
+        int needed = Math.toIntExact(data.position() + bytesOf(rows, rowBytes));
         if (needed > data.capacity()) {
             int capacity = Math.max(needed, Math.min(bytesMax, 4 * data.capacity()));
             data =

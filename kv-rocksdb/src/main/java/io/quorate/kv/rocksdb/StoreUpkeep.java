@@ -82,7 +82,7 @@ final class StoreUpkeep {
 
     /** Starts a round if a write calls for one. The caller holds the lock for writes. */
     void written(PendingWrite change) {
-        long bytes = WriteBacklog.bytesOf(change.rows());
+        long bytes = WriteBacklog.bytesOf(change);
         unflushedBytes.addAndGet(bytes);
         writtenBytes += bytes;
         if (writtenBytes >= ROUND_BYTES || !change.dropped().isEmpty()) {

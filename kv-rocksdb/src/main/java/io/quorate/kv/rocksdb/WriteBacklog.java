@@ -3,7 +3,6 @@ package io.quorate.kv.rocksdb;
 import io.quorate.api.Bytes;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
@@ -44,13 +43,9 @@ final class WriteBacklog implements AutoCloseable {
         return bytes;
     }
 
-    /** The memory that these rows would take. */
-    static long bytesOf(List<Row> rows) {
-        long bytes = 0;
-        for (Row row : rows) {
-            bytes += ENTRY_BYTES + row.bytes();
-        }
-        return bytes;
+    /** The memory that a write would take. */
+    static long bytesOf(PendingWrite change) {
+        return (long) ENTRY_BYTES * change.rows().size() + change.rowBytes();
     }
 
     void add(EncodedBatch batch) throws IOException {

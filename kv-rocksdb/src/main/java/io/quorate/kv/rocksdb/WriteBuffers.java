@@ -124,8 +124,8 @@ final class WriteBuffers {
     }
 
     /** Whether these rows fit into an empty buffer. */
-    boolean accepts(List<Row> rows) {
-        return fits(RowBuffer.bytesOf(rows), rows.size(), shared.rowBufferBytesOfOne());
+    boolean accepts(List<Row> rows, long rowBytes) {
+        return fits(RowBuffer.bytesOf(rows, rowBytes), rows.size(), shared.rowBufferBytesOfOne());
     }
 
     private static boolean fits(long bytes, int rows, int bytesMax) {
@@ -135,17 +135,18 @@ final class WriteBuffers {
     /**
      * Adds a write. If both buffers are full, it first writes the sealed one.
      *
+     * @param rowBytes the size of the keys and values
      * @param target waits until it can write
      * @throws IOException if that fails, or an earlier buffer has failed; nothing is added then
      */
-    void add(List<Row> rows, long position, Target target) throws IOException {
+    void add(List<Row> rows, long rowBytes, long position, Target target) throws IOException {
         requireNoFailure();
         RowBuffer.Prefix open = state.open;
         int bytesMax = shared.rowBufferBytesOfOne();
         boolean isFull =
                 open != null
                         && !fits(
-                                open.bytes() + RowBuffer.bytesOf(rows),
+                                open.bytes() + RowBuffer.bytesOf(rows, rowBytes),
                                 open.count() + rows.size(),
                                 bytesMax);
         if (isFull) {
@@ -157,14 +158,16 @@ final class WriteBuffers {
             }
             seal();
         }
-        append(rows, position, isFull ? bytesMax : 0, bytesMax);
+        append(rows, rowBytes, position, isFull ? bytesMax : 0, bytesMax);
     }
 
     private synchronized void append(
-            List<Row> rows, long position, int initialBytes, int bytesMax) {
+            List<Row> rows, long rowBytes, long position, int initialBytes, int bytesMax) {
         RowBuffer.Prefix open = state.open;
         RowBuffer buffer = open == null ? new RowBuffer(initialBytes) : open.buffer();
-        state = new State(buffer.add(rows, position, bytesMax), state.sealed, state.epoch);
+        state =
+                new State(
+                        buffer.add(rows, rowBytes, position, bytesMax), state.sealed, state.epoch);
         if (open == null) {
             shared.onRowBufferOpened();
         }

@@ -22,8 +22,13 @@ final class WriteBuffersTest {
     private final WriteBuffers.Target working = (batch, position) -> written.add(position);
 
     /** Two of these fill a buffer. */
-    private static List<Row> rows(long position) {
-        return List.of(new Row(FAMILY, key(position), Bytes.wrap(new byte[1_000])));
+    private static Row row(long position) {
+        return new Row(FAMILY, key(position), Bytes.wrap(new byte[1_000]));
+    }
+
+    private static void add(WriteBuffers to, Row row, long position, WriteBuffers.Target target)
+            throws IOException {
+        to.add(List.of(row), row.bytes(), position, target);
     }
 
     private static Bytes key(long position) {
@@ -32,7 +37,7 @@ final class WriteBuffersTest {
 
     private void addThrough(long last) throws IOException {
         for (long position = 1; position <= last; position++) {
-            buffers.add(rows(position), position, working);
+            add(buffers, row(position), position, working);
         }
     }
 
@@ -46,7 +51,7 @@ final class WriteBuffersTest {
     void theWriterWritesABufferOnlyIfBothAreFull() throws IOException {
         addThrough(4);
         assertThat(written).isEmpty();
-        buffers.add(rows(5), 5, working);
+        add(buffers, row(5), 5, working);
         assertThat(written).containsExactly(2L);
         buffers.drain(working);
         assertThat(written).containsExactly(2L, 4L, 5L);
@@ -56,7 +61,7 @@ final class WriteBuffersTest {
     void aFullDiskRefusesTheWriteAndKeepsTheEarlierOnes() throws IOException {
         addThrough(4);
         StoreFullException full = new StoreFullException("no space", null);
-        assertThatThrownBy(() -> buffers.add(rows(5), 5, failing(full))).isSameAs(full);
+        assertThatThrownBy(() -> add(buffers, row(5), 5, failing(full))).isSameAs(full);
         assertThat(buffers.tryDrain((batch, position) -> false)).isFalse();
         assertThat(buffers.state().get(FAMILY, key(1))).isNotNull();
         assertThat(buffers.state().get(FAMILY, key(5))).isNull();
@@ -69,7 +74,7 @@ final class WriteBuffersTest {
         addThrough(3);
         IOException failure = new IOException("broken");
         assertThatThrownBy(() -> buffers.tryWriteSealed(failing(failure))).isSameAs(failure);
-        assertThatThrownBy(() -> buffers.add(rows(4), 4, working)).isSameAs(failure);
+        assertThatThrownBy(() -> add(buffers, row(4), 4, working)).isSameAs(failure);
         assertThatThrownBy(() -> buffers.drain(working)).isSameAs(failure);
         assertThat(written).isEmpty();
         assertThat(buffers.state().get(FAMILY, key(1))).isNotNull();
@@ -79,7 +84,7 @@ final class WriteBuffersTest {
     void tinyRowsFillABufferByTheirNumber() throws IOException {
         for (long position = 1; position <= 10; position++) {
             assertThat(buffers.hasSealed()).isFalse();
-            buffers.add(List.of(new Row(FAMILY, key(position), null)), position, working);
+            add(buffers, new Row(FAMILY, key(position), null), position, working);
         }
         assertThat(buffers.hasSealed()).isTrue();
     }
@@ -87,7 +92,7 @@ final class WriteBuffersTest {
     @Test
     void theStoresThatTakeWritesShareTheMemory() throws IOException {
         WriteBuffers other = new WriteBuffers(shared);
-        other.add(rows(1), 1, working);
+        add(other, row(1), 1, working);
         addThrough(2);
         assertThat(buffers.hasSealed()).isTrue();
         assertThat(shared.rowBufferBytesOfOne()).isEqualTo(BUFFER_BYTES / 2);

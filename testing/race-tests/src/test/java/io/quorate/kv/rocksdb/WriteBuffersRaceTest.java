@@ -87,7 +87,8 @@ class WriteBuffersRaceTest {
         int rows;
 
         void write(int position) throws IOException {
-            buffers.add(List.of(new Row(position, KEY, KEY)), position, this::accept);
+            buffers.add(
+                    List.of(new Row(position, KEY, KEY)), 2L * KEY.size(), position, this::accept);
         }
 
         boolean accept(EncodedBatch batch, long position) {
