@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 
 /**
  * The format of an outline file, little-endian: one entry for each synced batch of the segment, in
@@ -126,9 +125,7 @@ final class OutlineFormat {
     }
 
     private static int checksum(ByteBuffer bytes, int at, int size, LogLocation location) {
-        CRC32C crc = location.beginChecksum();
-        crc.update(bytes.duplicate().limit(at + size).position(at + SIZE_AT));
-        return (int) crc.getValue();
+        return location.checksum(bytes, at + SIZE_AT, at + size);
     }
 
     /**

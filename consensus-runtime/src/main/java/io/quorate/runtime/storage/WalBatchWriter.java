@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class WalBatchWriter {
 
     private static final int FIRST_CAPACITY = 64 << 10;
+    private static final byte[] ZEROS = new byte[WalFormat.SECTOR];
 
     private ByteBuffer buffer = allocate(FIRST_CAPACITY);
     private @Nullable Segment segment;
@@ -72,9 +73,7 @@ final class WalBatchWriter {
     }
 
     private void zeroTo(int end) {
-        while (buffer.position() < end) {
-            buffer.put((byte) 0);
-        }
+        buffer.put(ZEROS, 0, end - buffer.position());
     }
 
     private void reserve(int end) {

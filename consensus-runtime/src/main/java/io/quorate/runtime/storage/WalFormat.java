@@ -4,7 +4,6 @@ import io.quorate.runtime.support.Checksums;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 
 /**
  * The on-disk format of the log, version 1. Numbers are little-endian, checksums are CRC32C.
@@ -165,9 +164,7 @@ final class WalFormat {
      * The checksum of a batch header: covers its location, and its fields from the batch number on.
      */
     private static int batchChecksum(ByteBuffer buffer, int at, LogLocation location) {
-        CRC32C crc = location.beginChecksum();
-        crc.update(buffer.duplicate().position(at + BATCH_NUMBER_AT).limit(at + BATCH_HEADER));
-        return (int) crc.getValue();
+        return location.checksum(buffer, at + BATCH_NUMBER_AT, at + BATCH_HEADER);
     }
 
     static long batchNumber(ByteBuffer buffer, int at) {
@@ -205,10 +202,7 @@ final class WalFormat {
      * The checksum of a record: covers its location, and all its bytes except the checksum field.
      */
     private static int recordChecksum(ByteBuffer buffer, int at, LogLocation location, int length) {
-        CRC32C crc = location.beginChecksum();
-        int end = at + RECORD_HEADER + length;
-        crc.update(buffer.duplicate().position(at + RECORD_LENGTH_AT).limit(end));
-        return (int) crc.getValue();
+        return location.checksum(buffer, at + RECORD_LENGTH_AT, at + RECORD_HEADER + length);
     }
 
     /** The size of the payload. */

@@ -12,7 +12,6 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /**
  * The files of a log as the parts of one input, without their padding. The first letter of a part
@@ -145,9 +144,8 @@ final class LogImage {
     private ByteBuffer outline(Bytes part, boolean repairs) {
         ByteBuffer entry = sized(part, part.size());
         if (repairs && part.size() >= OUTLINE_HEADER) {
-            CRC32C crc = location(entry.getInt(12)).beginChecksum();
-            crc.update(entry.putInt(8, part.size()).duplicate().position(8));
-            entry.putInt(4, (int) crc.getValue());
+            entry.putInt(8, part.size());
+            entry.putInt(4, location(entry.getInt(12)).checksum(entry, 8, entry.limit()));
         }
         return entry;
     }
