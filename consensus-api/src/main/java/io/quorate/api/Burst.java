@@ -3,6 +3,7 @@ package io.quorate.api;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,17 @@ public final class Burst {
             return;
         }
         new Burst().enclose(calls);
+    }
+
+    /**
+     * Internal. As {@link #run}, for a call that has a result.
+     *
+     * @hidden
+     */
+    public static <T> T call(Supplier<T> call) {
+        List<T> result = new ArrayList<>(1);
+        run(() -> result.add(call.get()));
+        return result.get(0);
     }
 
     /**

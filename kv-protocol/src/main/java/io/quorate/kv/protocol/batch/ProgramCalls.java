@@ -2,6 +2,7 @@ package io.quorate.kv.protocol.batch;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.api.Burst;
 import io.quorate.api.support.RateWindow;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
@@ -155,9 +156,11 @@ public final class ProgramCalls {
         return HedgedCall.longRead(loop, () -> sendQuery(call));
     }
 
+    /** The burst lets this thread run the engine's loop, instead of waking that loop's thread. */
     private CompletionStage<ByteString> sendQuery(ProgramCall call) {
-        return attempt(KvMethod.QUERY, QueryRequest.newBuilder().setProgramCall(call).build())
-                .thenApply(QueryReply::getReply);
+        QueryRequest request = QueryRequest.newBuilder().setProgramCall(call).build();
+
+        return Burst.call(() -> attempt(KvMethod.QUERY, request)).thenApply(QueryReply::getReply);
     }
 
     /**

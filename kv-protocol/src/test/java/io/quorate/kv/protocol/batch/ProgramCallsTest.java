@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.api.Burst;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
@@ -29,6 +30,13 @@ class ProgramCallsTest {
 
     private final HeldService service = new HeldService();
     private final ProgramCalls calls = new ProgramCalls(service, service);
+
+    @Test
+    void queryIsSentInABurst() {
+        calls.query(ProgramCall.getDefaultInstance());
+
+        assertThat(service.wasInBurst).isTrue();
+    }
 
     @Test
     void firstWriteUsesThePreparedSession() {
@@ -276,6 +284,7 @@ class ProgramCallsTest {
         private final List<CompletableFuture<Message>> replies = new ArrayList<>();
 
         private long nanos;
+        private boolean wasInBurst;
 
         /** The task that was scheduled last. */
         private Runnable timer = () -> {};
@@ -294,14 +303,17 @@ class ProgramCallsTest {
             return requests.get(request).getSession();
         }
 
-        // All calls are writes.
+        // Only writes are answered.
         @SuppressWarnings("unchecked")
         @Override
         public <Q extends Message, A extends Message> CompletionStage<A> call(
                 KvMethod<Q, A> method, Q request) {
             CompletableFuture<Message> reply = new CompletableFuture<>();
-            requests.add((WriteRequest) request);
-            replies.add(reply);
+            wasInBurst = Burst.atEnd(() -> {});
+            if (request instanceof WriteRequest write) {
+                requests.add(write);
+                replies.add(reply);
+            }
             return (CompletionStage<A>) reply;
         }
 
