@@ -29,6 +29,9 @@ public final class Callbacks {
     /** Deferred work runs after at most this many consecutive tasks. */
     private static final int CONSECUTIVE_TASKS_MAX = 128;
 
+    /** It also runs once consecutive tasks have taken this long. */
+    private static final long CONSECUTIVE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(5);
+
     private static final ExecutorService THREADS =
             Executors.newCachedThreadPool(CallbackThread::new);
 
@@ -43,7 +46,7 @@ public final class Callbacks {
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
-    /** The work that tasks have deferred. */
+    /** The work that waits for the queued tasks. */
     private final Queue<Runnable> afterwards = new ConcurrentLinkedQueue<>();
 
     /** The active worker; null if there are no tasks. */
@@ -88,11 +91,25 @@ public final class Callbacks {
     public static boolean afterwards(Runnable deferred) {
         Callbacks own =
                 Thread.currentThread() instanceof CallbackThread thread ? thread.runs : null;
-        if (own == null || own.tasks.isEmpty()) {
+        return own != null && own.afterQueuedTasks(deferred);
+    }
+
+    /**
+     * As {@link #afterwards}, for any thread, and for the tasks of this queue.
+     *
+     * @return false unless a worker has further tasks; the caller must then run the work itself
+     */
+    boolean afterQueuedTasks(Runnable deferred) {
+        if (current.get() == null || tasks.isEmpty()) {
             return false;
         }
-        own.afterwards.add(deferred);
-        own.scheduleCheck();
+        afterwards.add(deferred);
+        if (current.get() == null) {
+            // The worker has ended meanwhile.
+            wake();
+        } else {
+            scheduleCheck();
+        }
         return true;
     }
 
@@ -173,6 +190,8 @@ public final class Callbacks {
          */
         private int consecutiveTasks = CONSECUTIVE_TASKS_MAX;
 
+        private long consecutiveSinceNanos;
+
         boolean isBlocked() {
             return runs && nanoTime.getAsLong() - taskStartNanos > BLOCKED_AFTER_NANOS;
         }
@@ -206,12 +225,16 @@ public final class Callbacks {
         }
 
         private @Nullable Runnable next() {
-            Runnable task = consecutiveTasks < CONSECUTIVE_TASKS_MAX ? tasks.poll() : null;
+            boolean isDeferredDue =
+                    consecutiveTasks == CONSECUTIVE_TASKS_MAX
+                            || taskStartNanos - consecutiveSinceNanos >= CONSECUTIVE_NANOS_MAX;
+            Runnable task = isDeferredDue ? null : tasks.poll();
             if (task != null) {
                 consecutiveTasks++;
                 return task;
             }
             consecutiveTasks = 0;
+            consecutiveSinceNanos = taskStartNanos;
             Runnable deferred = afterwards.poll();
             return deferred == null ? tasks.poll() : deferred;
         }

@@ -34,8 +34,7 @@ public final class PendingCalls<C extends PendingCall<?>> {
     private final Runnable send;
     private final Consumer<C> onNotSent;
     private final SharedTimer timer;
-    private final SharedTask accept =
-            new SharedTask(Callbacks::afterwards, this::execute, this::accept);
+    private final SharedTask accept = new SharedTask(this::defer, this::execute, this::accept);
 
     private final Queue<C> submitted = new ConcurrentLinkedQueue<>();
     private final Queue<C> unsent = new ArrayDeque<>();
@@ -67,6 +66,15 @@ public final class PendingCalls<C extends PendingCall<?>> {
     public void submit(C call) {
         submitted.add(call);
         accept.request();
+    }
+
+    /**
+     * Calls wait while earlier replies are being delivered, which their own replies could not
+     * overtake anyway. Otherwise, threads that block on those replies would send their next calls
+     * one by one, as they are woken.
+     */
+    private boolean defer(Runnable wake) {
+        return Callbacks.afterwards(wake) || callbacks.afterQueuedTasks(wake);
     }
 
     private void execute(Runnable task) {

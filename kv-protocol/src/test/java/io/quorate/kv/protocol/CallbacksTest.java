@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collections;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +60,23 @@ class CallbacksTest {
         assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
         assertThat(run).containsExactly("first", "second");
         assertThat(Callbacks.afterwards(done::countDown)).isFalse();
+    }
+
+    @Test
+    void slowTasksDelayDeferredWorkByOnlyAFewMilliseconds() {
+        Callbacks unchecked =
+                new Callbacks(
+                        nanos::get,
+                        worker -> new Callbacks.CallbackThread(worker).start(),
+                        check -> {});
+        CompletableFuture<Long> ranAt = new CompletableFuture<>();
+        unchecked.add(() -> Callbacks.afterwards(() -> ranAt.complete(nanos.get())));
+        for (int i = 0; i < 100; i++) {
+            unchecked.add(() -> nanos.addAndGet(400_000));
+        }
+        unchecked.wake();
+
+        assertThat(ranAt.join()).isBetween(5_000_000L, 6_000_000L);
     }
 
     @Test

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.KvErrorCode;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,8 +23,13 @@ class PendingCallsTest {
 
     private final ScheduledExecutorService loop = Executors.newSingleThreadScheduledExecutor();
     private final List<Call> notSent = new CopyOnWriteArrayList<>();
+    private final AtomicLong nanos = new AtomicLong();
+    private final Callbacks callbacks = new Callbacks(nanos::get);
     private final PendingCalls<Call> calls =
-            new PendingCalls<>(loop, new Callbacks(), this::send, notSent::add);
+            new PendingCalls<>(loop, callbacks, this::send, notSent::add);
+
+    /** The number of accepted calls at each attempt to send. */
+    private final BlockingQueue<Long> sends = new LinkedBlockingQueue<>();
 
     /** How many calls the network accepts. */
     private volatile int window;
@@ -36,6 +45,7 @@ class PendingCallsTest {
     }
 
     private void send() {
+        sends.add(calls.acceptedCount());
         while (calls.acceptedCount() - calls.unsent().size() < window
                 && !calls.unsent().isEmpty()) {
             calls.markSent(calls.unsent().remove());
@@ -75,6 +85,43 @@ class PendingCallsTest {
         loop.submit(() -> {}).get();
         assertThat(sent.failure()).isSameAs(lost);
         assertThat(notSent).containsExactly(unsent, late);
+    }
+
+    /** Returns once a callback waits for {@code end}, with another one behind it. */
+    private void beginDelivery(CompletableFuture<Void> end) {
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        callbacks.add(
+                () -> {
+                    begun.complete(null);
+                    end.join();
+                });
+        callbacks.add(() -> {});
+        callbacks.wake();
+        begun.join();
+    }
+
+    @Test
+    void callsOfOtherThreadsShareABatchWhileRepliesAreDelivered() throws Exception {
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        beginDelivery(end);
+        for (int i = 0; i < 3; i++) {
+            submit(HOUR);
+            loop.submit(() -> {}).get();
+        }
+        end.complete(null);
+
+        assertThat(sends.take()).isEqualTo(3);
+    }
+
+    @Test
+    void aCallbackThatBlocksHoldsUpNoCall() throws Exception {
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        beginDelivery(end);
+        submit(HOUR);
+        nanos.set(HOUR);
+
+        assertThat(sends.take()).isEqualTo(1);
+        end.complete(null);
     }
 
     @Test

@@ -49,6 +49,31 @@ class CallbacksRaceTest {
     @RaceTest(
             @Planted(
                     in = Callbacks.class,
+                    right = "if (current.get() == null) {",
+                    wrong = "if (false) {"))
+    void workOfAnotherThreadNeedsNoTimer() {
+        explore(
+                150,
+                () -> {
+                    CallbackThreads threads = new CallbackThreads();
+                    Callbacks callbacks = new Callbacks(() -> 0, threads, check -> {});
+                    Transcript<String> run = new Transcript<>();
+                    callbacks.add(() -> {});
+                    concurrently(
+                            callbacks::wake,
+                            () -> {
+                                if (!callbacks.afterQueuedTasks(() -> run.add("deferred"))) {
+                                    run.add("at once");
+                                }
+                            });
+                    threads.join();
+                    check(run.items().size() == 1, "the work runs once");
+                });
+    }
+
+    @RaceTest(
+            @Planted(
+                    in = Callbacks.class,
                     right = "if (!started || several) {",
                     wrong = "if (!started || hasSeveral()) {"))
     void aBlockedTaskHoldsUpNoOther() {
