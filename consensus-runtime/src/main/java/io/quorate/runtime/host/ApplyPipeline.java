@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,7 @@ final class ApplyPipeline {
     private final Lanes lanes;
     private final ApplyPace pace;
     private final ApplyCost cost = new ApplyCost();
+    private final ObjIntConsumer<PendingProposal> beforeResults;
     private final LongConsumer onApplied;
     private final Consumer<ConsensusException> onFailure;
 
@@ -59,6 +61,8 @@ final class ApplyPipeline {
     private long lastPassed;
 
     /**
+     * @param beforeResults receives, on the apply lane, the newest of a batch's proposals and their
+     *     number, if it has any
      * @param onApplied receives, on the apply lane, the last position of each batch after its
      *     results were reported
      * @param onFailure receives, on the apply lane, the error that stopped the pipeline; no batch
@@ -68,11 +72,13 @@ final class ApplyPipeline {
             GuardedStateMachine stateMachine,
             Lanes lanes,
             ApplyPace pace,
+            ObjIntConsumer<PendingProposal> beforeResults,
             LongConsumer onApplied,
             Consumer<ConsensusException> onFailure) {
         this.stateMachine = stateMachine;
         this.lanes = lanes;
         this.pace = pace;
+        this.beforeResults = beforeResults;
         this.onApplied = onApplied;
         this.onFailure = onFailure;
     }
@@ -298,10 +304,25 @@ final class ApplyPipeline {
                 "the state machine has applied position %d, but reports position %d",
                 lastPassed,
                 contained);
+        announceResults(items);
         for (int from = 0; from < results.size(); from += BURST_RESULTS_MAX) {
             int first = from;
             int end = Math.min(results.size(), from + BURST_RESULTS_MAX);
             Burst.run(() -> report(items.subList(first, end), results.subList(first, end)));
+        }
+    }
+
+    private void announceResults(List<Item> items) {
+        PendingProposal newest = null;
+        int count = 0;
+        for (Item item : items) {
+            if (item.proposal() != null) {
+                newest = item.proposal();
+                count++;
+            }
+        }
+        if (newest != null) {
+            beforeResults.accept(newest, count);
         }
     }
 

@@ -113,6 +113,7 @@ final class CoreLoop<M> implements Loop<M> {
                         owner.state,
                         lanes,
                         new ApplyPace(lanes, action -> putAndWork(action::run)),
+                        this::beforeResults,
                         position -> putAndWork(() -> appliedTo(position)),
                         why -> onLoop(() -> stopFor(why)));
         boolean hasLeases = spec.capabilities().contains(Capability.LEASE_READ);
@@ -343,7 +344,9 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     private void put(LoopWork work, int commands, long bytes) {
-        if (!(bytes <= SMALL_BYTES ? mailbox.put(work, commands) : mailbox.putLong(work))) {
+        if (!(bytes <= SMALL_BYTES
+                ? mailbox.putProposal(work, commands)
+                : mailbox.putLongProposal(work, commands))) {
             refuse(work);
         }
     }
@@ -424,6 +427,16 @@ final class CoreLoop<M> implements Loop<M> {
         }
         advancePipeline();
         step(new Input.Applied<>(position));
+    }
+
+    /** Lets the next proposals {@link Linger}. Called on the apply lane. */
+    private void beforeResults(PendingProposal newest, int count) {
+        // Virtual callers take no time, and the timers of a node with many groups are too coarse.
+        if (lanes.hasThreads() && context.host().isEmpty()) {
+            long proposedNanos =
+                    newest.deadlineNanos() - context.limits().proposalTimeout().toNanos();
+            mailbox.onResults(count, lanes.nanoTime() - proposedNanos);
+        }
     }
 
     private void advancePipeline() {

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Invariant: only one batch runs at a time. If no batch is running, the thread that adds an item
  * may run the batch itself, which saves two thread hand-offs. A thread that adds items within a
- * {@link Burst} may do so at the end of the burst.
+ * {@link Burst} may do so at the end of the burst. Proposals may {@link Linger} before they join a
+ * batch.
  *
  * @param <T> an item of work
  */
@@ -42,6 +43,13 @@ final class Mailbox<T> {
     private List<T> spare = new ArrayList<>();
     private long waitingWeight;
     private boolean scheduled = true;
+
+    private final Linger linger = new Linger();
+
+    /** The proposals that wait for others. Only items of {@link #putAndWork} overtake them. */
+    private List<T> lingering = new ArrayList<>();
+
+    private int lingeringWeight;
 
     /** Whether the processing of the waiting items is deferred to the end of a {@link Burst}. */
     private boolean postponed;
@@ -84,6 +92,68 @@ final class Mailbox<T> {
         return put(item, weight, false, true);
     }
 
+    /** Like {@link #put(Object, int)}, for commands, which may {@link Linger}. */
+    boolean putProposal(T item, int commands) {
+        return tryLinger(item, commands) || put(item, commands);
+    }
+
+    /** Like {@link #putLong}, for commands. They do not linger, but others may wait for them. */
+    boolean putLongProposal(T item, int commands) {
+        synchronized (this) {
+            linger.onCommands(commands, lingeringWeight, lanes.nanoTime());
+        }
+        return putLong(item);
+    }
+
+    /** See {@link Linger#onResults}. */
+    synchronized void onResults(int count, long tookNanos) {
+        linger.onResults(count, tookNanos, lanes.nanoTime());
+    }
+
+    private boolean tryLinger(T item, int commands) {
+        long nanos;
+        List<T> group;
+        synchronized (this) {
+            nanos = linger.onCommands(commands, lingeringWeight, lanes.nanoTime());
+            // A burst whose first commands go ahead is not split.
+            if (nanos == 0 || postponed || closed) {
+                return false;
+            }
+            group = lingering;
+            group.add(item);
+            lingeringWeight += commands;
+            if (group.size() > 1) {
+                return true;
+            }
+        }
+        lanes.loopAfter(nanos, () -> lingerEnded(group));
+        return true;
+    }
+
+    private void lingerEnded(List<T> group) {
+        synchronized (this) {
+            if (group != lingering) {
+                return;
+            }
+            linger.onMiss();
+            endLinger();
+            if (scheduled) {
+                return;
+            }
+            scheduled = true;
+        }
+        work();
+    }
+
+    private void endLinger() {
+        if (!lingering.isEmpty()) {
+            waiting.addAll(lingering);
+            waitingWeight += lingeringWeight;
+            lingering = new ArrayList<>();
+            lingeringWeight = 0;
+        }
+    }
+
     /** Like {@link #put}, for slow work: the batch always runs on the loop lane's own thread. */
     boolean putLong(T item) {
         return put(item, 1, false, false);
@@ -102,6 +172,9 @@ final class Mailbox<T> {
         synchronized (this) {
             if (closed) {
                 return false;
+            }
+            if (!here) {
+                endLinger();
             }
             waiting.add(item);
             waitingWeight += weight;
@@ -176,6 +249,7 @@ final class Mailbox<T> {
     synchronized List<T> close() {
         closed = true;
         awaitWorker();
+        endLinger();
         List<T> left = waiting;
         waiting = new ArrayList<>();
         return left;

@@ -53,6 +53,10 @@ abstract class PendingProposal {
         return epoch;
     }
 
+    long deadlineNanos() {
+        return deadlineNanos;
+    }
+
     boolean isLate(long nowNanos) {
         return deadlineNanos - nowNanos <= 0;
     }

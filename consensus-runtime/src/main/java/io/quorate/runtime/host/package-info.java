@@ -6,9 +6,9 @@
  * and go on to {@code CoreLoop}. The module's {@code DESIGN.md} explains the design.
  *
  * <ul>
- *   <li>The loop: {@code Mailbox} queues its work, {@code Ticks} gives it time, and {@code
- *       EffectBatch} collects the effects for the {@code HostedLog} and the {@code Outbox}. {@code
- *       Supervisor} stops it after a failure.
+ *   <li>The loop: {@code Mailbox} queues its work, and lets proposals {@code Linger}. {@code Ticks}
+ *       gives it time, and {@code EffectBatch} collects the effects for the {@code HostedLog} and
+ *       the {@code Outbox}. {@code Supervisor} stops it after a failure.
  *   <li>Threads: {@link Lanes} are a replica's executors, from {@code ThreadLanes} or from a node's
  *       {@code LanePools}.
  *   <li>Pending requests, with their limits and timeouts: {@code OpenRequests}, {@code

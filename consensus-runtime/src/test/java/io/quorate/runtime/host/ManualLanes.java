@@ -26,6 +26,13 @@ public class ManualLanes implements Lanes {
     /** Whether the tasks of the apply lane wait, as behind one that hangs. */
     boolean isApplyHeld;
 
+    boolean hasThreads;
+
+    @Override
+    public boolean hasThreads() {
+        return hasThreads;
+    }
+
     @Override
     public void loop(Runnable task) {
         add(loop, task);

@@ -54,6 +54,26 @@ class ProposalsTest {
     }
 
     @Test
+    void callersWhoComeBackOneByOneShareABatch() {
+        try (Rig rig = Rig.started()) {
+            rig.lanes.hasThreads = true;
+            rig.journal.beforeCommand = () -> rig.lanes.skip(1_000);
+            rig.script(decideAll());
+            for (int i = 0; i <= Linger.SCORE_NEEDED; i++) {
+                proposeAll(rig, "a", "b", "c");
+                rig.lanes.runAll();
+            }
+            rig.journal.batchSizes.clear();
+
+            for (int i = 0; i < 30; i++) {
+                propose(rig, "a");
+                rig.lanes.runAll();
+            }
+            assertThat(rig.journal.batchSizes).hasSize(10).containsOnly(3);
+        }
+    }
+
+    @Test
     void eachCommandOfABatchHasItsOwnPositionAndTheBatchFreesItsCapacity() {
         try (Rig rig = Rig.started()) {
             rig.script(decideAll());

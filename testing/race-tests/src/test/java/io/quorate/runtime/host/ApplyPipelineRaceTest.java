@@ -82,6 +82,7 @@ class ApplyPipelineRaceTest {
                         guarded,
                         lanes,
                         new ApplyPace(lanes, Runnable::run),
+                        (newest, count) -> {},
                         position -> lanes.loop(() -> applied(position)),
                         failure -> {
                             throw failure;

@@ -96,6 +96,33 @@ class MailboxRaceTest {
                 });
     }
 
+    @RaceTest(
+            @Planted(
+                    in = Mailbox.class,
+                    right = "endLinger(); if (scheduled) { return; }",
+                    wrong = "endLinger();"))
+    void lingerEndsOnceAndKeepsTheOrder() {
+        explore(
+                300,
+                () -> {
+                    World world = new World();
+                    world.mailbox.open();
+                    for (int i = 0; i < Linger.SCORE_NEEDED; i++) {
+                        world.mailbox.onResults(1, 1);
+                        world.mailbox.putProposal(0, 1);
+                    }
+                    world.lanes.settle();
+                    world.done.clear();
+                    world.mailbox.onResults(2, 1);
+                    world.mailbox.putProposal(1, 1);
+                    concurrently(
+                            () -> world.mailbox.putProposal(2, 1),
+                            () -> world.mailbox.putAndWork(3),
+                            world.lanes.timers::runNext);
+                    world.checkAllDone();
+                });
+    }
+
     private static final class World {
         final QueuedLanes lanes = new QueuedLanes();
         final List<Integer> done = new ArrayList<>();
