@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
  * have their results, but not at the same instant. If the first of them went ahead, it would take a
  * round of messages and syncs for itself, behind which the others would wait. Not thread-safe.
  *
- * <p>Results set a deadline. It is a <em>hit</em> if as many commands arrive before it, and
- * otherwise a <em>miss</em>. Proposals linger only while there are four hits for each miss, so
- * callers that do not come back seldom delay others.
+ * <p>Results set a deadline. It is a <em>miss</em> unless as many commands arrive before it. If
+ * they do, and are several, it is a <em>hit</em>. Proposals linger only while there are four hits
+ * for each miss.
  */
 final class Linger {
     static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1);
@@ -24,6 +24,9 @@ final class Linger {
     /** The results for which no new command has arrived. */
     private int expected;
 
+    /** A single caller that comes back does not show that several would do so together. */
+    private boolean expectsSeveral;
+
     private long deadlineNanos;
     private int score;
 
@@ -37,6 +40,7 @@ final class Linger {
             onMiss();
         }
         expected += count;
+        expectsSeveral = expected > 1;
         deadlineNanos = nowNanos + Math.min(NANOS_MAX, tookNanos);
     }
 
@@ -57,10 +61,12 @@ final class Linger {
             return 0;
         }
         expected = Math.max(0, expected - count);
-        if (expected == 0) {
-            score = Math.min(SCORE_MAX, score + 1);
-            return 0;
+        if (expected > 0) {
+            return score >= SCORE_NEEDED && lingering + count < COMMANDS_MAX ? leftNanos : 0;
         }
-        return score >= SCORE_NEEDED && lingering + count < COMMANDS_MAX ? leftNanos : 0;
+        if (expectsSeveral) {
+            score = Math.min(SCORE_MAX, score + 1);
+        }
+        return 0;
     }
 }

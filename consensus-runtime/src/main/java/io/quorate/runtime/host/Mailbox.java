@@ -97,7 +97,7 @@ final class Mailbox<T> {
         return tryLinger(item, commands) || put(item, commands);
     }
 
-    /** Like {@link #putLong}, for commands. They do not linger, but others may wait for them. */
+    /** Like {@link #putLong}, for commands. They never linger, but count as callers coming back. */
     boolean putLongProposal(T item, int commands) {
         synchronized (this) {
             linger.onCommands(commands, lingeringWeight, lanes.nanoTime());
@@ -115,7 +115,7 @@ final class Mailbox<T> {
         List<T> group;
         synchronized (this) {
             nanos = linger.onCommands(commands, lingeringWeight, lanes.nanoTime());
-            // A burst whose first commands go ahead is not split.
+            // If the loop waits for the end of a burst, the rest of that burst joins its batch.
             if (nanos == 0 || postponed || closed) {
                 return false;
             }

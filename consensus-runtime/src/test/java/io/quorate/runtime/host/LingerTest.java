@@ -108,6 +108,15 @@ final class LingerTest {
     }
 
     @Test
+    void aLoneCallerWhoAlwaysComesBackMakesNobodyWait() {
+        assertThat(round(2, "z")).isEmpty();
+        for (int i = 0; i < 100; i++) {
+            assertThat(round(1, "a")).containsExactly("a");
+        }
+        assertThat(round(2, "z")).containsExactly("z");
+    }
+
+    @Test
     void enoughCommandsGoAheadWithTheRestOfTheirBurst() {
         round(1_000, "a");
         Burst.run(
