@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * The busiest commands, clients and keys of about the last minute. Thread-safe.
  *
- * <p>It takes every request while they are few, and otherwise a random sample of one or two
- * thousand a second, each of which stands for many. The other requests take no lock.
+ * <p>It takes every request while they are few, and otherwise a random sample of a few hundred a
+ * second, each of which stands for many. The other requests take no lock.
  */
 public final class RecentLoad {
 
@@ -32,6 +32,9 @@ public final class RecentLoad {
     private static final long SLICE_NANOS = 10 * SECOND_NANOS;
     private static final long SPAN_NANOS = 6 * SLICE_NANOS;
     private static final int SAMPLES_PER_SECOND_MAX = 2_048;
+
+    /** A sample costs a tenth of a small request, and a minute of these suffices for a ranking. */
+    private static final int SAMPLES_PER_BUSY_SECOND = 256;
 
     private static final class Slice {
         final long startNanos;
@@ -98,7 +101,10 @@ public final class RecentLoad {
         long lateNanos = nowNanos - secondEndNanos;
         if (lateNanos >= 0) {
             long expected = lateNanos < SECOND_NANOS ? requestsInSecond : 0;
-            stride = (int) Math.max(1, 2 * expected / SAMPLES_PER_SECOND_MAX);
+            stride =
+                    expected < SAMPLES_PER_SECOND_MAX
+                            ? 1
+                            : (int) (expected / SAMPLES_PER_BUSY_SECOND);
             samplesInSecond = 0;
             requestsInSecond = 0;
             secondEndNanos = nowNanos + SECOND_NANOS;

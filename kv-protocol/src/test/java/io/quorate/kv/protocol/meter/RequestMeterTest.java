@@ -104,7 +104,7 @@ class RequestMeterTest {
         Requester client = request("", "", 0).requester();
         for (int i = 0; i < 500_000; i++) {
             int number = i % 5 == 0 ? -1 : i;
-            node.nowMillis = i / 100;
+            node.nowMillis = i / 20;
             node.write(
                     "set",
                     new MeteredRequest() {
@@ -124,8 +124,8 @@ class RequestMeterTest {
 
         RecentLoad.Report load = meter.recentLoad();
         assertThat(load.isSampled()).isTrue();
-        assertThat(looks.get()).isLessThan(15_000);
-        assertThat(load.keys()).hasSizeLessThanOrEqualTo(256);
+        assertThat(looks.get()).isLessThan(12_000);
+        assertThat(load.keys()).as("of three slices").hasSizeLessThanOrEqualTo(3 * 256);
         assertThat(load.commands().values())
                 .singleElement()
                 .satisfies(set -> assertThat(set.requests()).isBetween(400_000L, 600_000L));
