@@ -2,11 +2,11 @@ package io.quorate.kv.protocol;
 
 import java.util.Iterator;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -36,13 +36,11 @@ public final class Callbacks {
             Executors.newCachedThreadPool(CallbackThread::new);
 
     /**
-     * Schedules the check for a blocked worker thread. It uses the JDK's shared timer and not an
-     * event loop, because a task may block on a later task even after the last connection and its
-     * event loop have closed.
+     * Schedules the check for a blocked worker thread. It is not an event loop, because a task may
+     * block on a later task even after the last connection has closed. Nor is it the JDK's shared
+     * timer, on which an application may wait for a call that needs this check.
      */
-    private static final Executor CHECK_TIMER =
-            CompletableFuture.delayedExecutor(
-                    2 * BLOCKED_AFTER_NANOS, TimeUnit.NANOSECONDS, Runnable::run);
+    private static final Executor CHECK_TIMER = newCheckTimer();
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
@@ -74,6 +72,13 @@ public final class Callbacks {
         this.nanoTime = nanoTime;
         this.threads = threads;
         this.checkTimer = checkTimer;
+    }
+
+    private static Executor newCheckTimer() {
+        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, CallbackThread::new);
+        timer.setKeepAliveTime(1, TimeUnit.MINUTES);
+        timer.allowCoreThreadTimeOut(true);
+        return check -> timer.schedule(check, 2 * BLOCKED_AFTER_NANOS, TimeUnit.NANOSECONDS);
     }
 
     /** Adds a task, to be run after the next {@link #wake}. */
@@ -233,10 +238,13 @@ public final class Callbacks {
                 consecutiveTasks++;
                 return task;
             }
+            Runnable deferred = afterwards.poll();
+            if (deferred != null) {
+                return deferred;
+            }
             consecutiveTasks = 0;
             consecutiveSinceNanos = taskStartNanos;
-            Runnable deferred = afterwards.poll();
-            return deferred == null ? tasks.poll() : deferred;
+            return tasks.poll();
         }
     }
 }

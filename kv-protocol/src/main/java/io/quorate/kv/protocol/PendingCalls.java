@@ -69,9 +69,8 @@ public final class PendingCalls<C extends PendingCall<?>> {
     }
 
     /**
-     * Calls wait while earlier replies are being delivered, which their own replies could not
-     * overtake anyway. Otherwise, threads that block on those replies would send their next calls
-     * one by one, as they are woken.
+     * Calls wait while earlier replies are being delivered. Otherwise, threads that block on those
+     * replies would send their next calls one by one, as they are woken.
      */
     private boolean defer(Runnable wake) {
         return Callbacks.afterwards(wake) || callbacks.afterQueuedTasks(wake);

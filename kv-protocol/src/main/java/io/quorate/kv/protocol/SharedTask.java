@@ -27,8 +27,8 @@ public final class SharedTask {
     /**
      * Creates the task, without scheduling it.
      *
-     * @param defer defers the wake-up to the end of the calling thread's current batch, and returns
-     *     true; returns false if the thread is not in a batch
+     * @param defer defers the wake-up to the end of a batch of work, and returns true; returns
+     *     false if there is no such batch
      * @param executor runs the task; must not throw, even after it has shut down
      * @param task drains the queue
      */

@@ -70,6 +70,7 @@ class CallbacksTest {
                         worker -> new Callbacks.CallbackThread(worker).start(),
                         check -> {});
         CompletableFuture<Long> ranAt = new CompletableFuture<>();
+        unchecked.add(() -> Callbacks.afterwards(() -> {}));
         unchecked.add(() -> Callbacks.afterwards(() -> ranAt.complete(nanos.get())));
         for (int i = 0; i < 100; i++) {
             unchecked.add(() -> nanos.addAndGet(400_000));
@@ -91,6 +92,25 @@ class CallbacksTest {
                 },
                 () -> {});
         assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void theSharedTimerOfTheJdkMayWaitForWorkBehindABlockedTask() throws InterruptedException {
+        CountDownLatch timerIsBusy = new CountDownLatch(1);
+        CountDownLatch behind = new CountDownLatch(1);
+        CompletableFuture.delayedExecutor(0, TimeUnit.SECONDS, Runnable::run)
+                .execute(
+                        () -> {
+                            timerIsBusy.countDown();
+                            awaitAll(behind);
+                        });
+        try {
+            timerIsBusy.await();
+            run(() -> awaitAll(behind), behind::countDown);
+            assertThat(behind.await(30, TimeUnit.SECONDS)).isTrue();
+        } finally {
+            behind.countDown();
+        }
     }
 
     @Test
