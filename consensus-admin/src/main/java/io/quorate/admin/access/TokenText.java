@@ -5,8 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The text of a token, {@code NAME.SECRET}: the name of its user, and 256 random bits. Files of
@@ -16,9 +14,8 @@ import java.util.regex.Pattern;
 public final class TokenText {
 
     private static final int SECRET_BYTES = 32;
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,64}");
-    private static final Pattern FORM =
-            Pattern.compile("(" + NAME.pattern() + ")\\.[A-Za-z0-9_-]{43}");
+    private static final int SECRET_LETTERS = 43;
+    private static final int NAME_LETTERS_MAX = 64;
 
     private TokenText() {}
 
@@ -36,7 +33,19 @@ public final class TokenText {
 
     /** Whether a token can begin with this name. */
     public static boolean isName(String name) {
-        return NAME.matcher(name).matches();
+        return !name.isEmpty() && name.length() <= NAME_LETTERS_MAX && isBase64Url(name);
+    }
+
+    /** Every call's token is checked, and a regular expression would cost more than its hash. */
+    private static boolean isBase64Url(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char letter = text.charAt(i);
+            if (letter >= 0x80
+                    || !(Character.isLetterOrDigit(letter) || letter == '_' || letter == '-')) {
+                return false;
+            }
+        }
+        return true;
     }
 
     static void requireName(String name) {
@@ -48,13 +57,15 @@ public final class TokenText {
 
     /** The name of the user in a token; empty if the text is not a token. */
     static Optional<String> name(String token) {
-        Matcher form = FORM.matcher(token);
-        return form.matches() ? Optional.of(form.group(1)) : Optional.empty();
+        int dot = token.length() - SECRET_LETTERS - 1;
+        return dot >= 0 && token.charAt(dot) == '.' && isBase64Url(token.substring(dot + 1))
+                ? Optional.of(token.substring(0, dot)).filter(TokenText::isName)
+                : Optional.empty();
     }
 
     /** Whether a text looks like a token, and must not be repeated in a message. */
     public static boolean isToken(String text) {
-        return FORM.matcher(text.strip()).matches();
+        return name(text.strip()).isPresent();
     }
 
     static byte[] hash(String token) {
