@@ -14,9 +14,6 @@ import java.util.concurrent.TimeUnit;
 final class Linger {
     static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** This many commands are worth a round of their own. */
-    static final int COMMANDS_MAX = 128;
-
     static final int SCORE_NEEDED = 8;
     private static final int SCORE_MAX = 16;
     private static final int MISS_PENALTY = 4;
@@ -50,19 +47,15 @@ final class Linger {
         expected = 0;
     }
 
-    /**
-     * Called for new commands. Returns how long they may linger; 0 if all go ahead now.
-     *
-     * @param lingering the commands that linger already
-     */
-    long onCommands(int count, int lingering, long nowNanos) {
+    /** Called for new commands. Returns how long they may linger; 0 if all go ahead now. */
+    long onCommands(int count, long nowNanos) {
         long leftNanos = deadlineNanos - nowNanos;
         if (expected == 0 || leftNanos <= 0) {
             return 0;
         }
         expected = Math.max(0, expected - count);
         if (expected > 0) {
-            return score >= SCORE_NEEDED && lingering + count < COMMANDS_MAX ? leftNanos : 0;
+            return score >= SCORE_NEEDED ? leftNanos : 0;
         }
         if (expectsSeveral) {
             score = Math.min(SCORE_MAX, score + 1);

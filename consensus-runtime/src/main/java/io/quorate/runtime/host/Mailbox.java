@@ -100,7 +100,7 @@ final class Mailbox<T> {
     /** Like {@link #putLong}, for commands. They never linger, but count as callers coming back. */
     boolean putLongProposal(T item, int commands) {
         synchronized (this) {
-            linger.onCommands(commands, lingeringWeight, lanes.nanoTime());
+            linger.onCommands(commands, lanes.nanoTime());
         }
         return putLong(item);
     }
@@ -114,9 +114,8 @@ final class Mailbox<T> {
         long nanos;
         List<T> group;
         synchronized (this) {
-            nanos = linger.onCommands(commands, lingeringWeight, lanes.nanoTime());
-            // If the loop waits for the end of a burst, the rest of that burst joins its batch.
-            if (nanos == 0 || postponed || closed) {
+            nanos = linger.onCommands(commands, lanes.nanoTime());
+            if (nanos == 0 || closed) {
                 return false;
             }
             group = lingering;
