@@ -108,13 +108,15 @@ class MailboxRaceTest {
                     World world = new World();
                     world.mailbox.open();
                     for (int i = 0; i < Linger.SCORE_NEEDED; i++) {
-                        world.mailbox.onResults(1, 1);
-                        world.mailbox.putProposal(0, 1);
+                        world.mailbox.onResults(2, 1);
+                        world.mailbox.putProposal(0, 2);
                     }
                     world.lanes.settle();
                     world.done.clear();
                     world.mailbox.onResults(2, 1);
                     world.mailbox.putProposal(1, 1);
+                    world.lanes.settle();
+                    check(world.done.isEmpty(), "the first proposal lingers");
                     concurrently(
                             () -> world.mailbox.putProposal(2, 1),
                             () -> world.mailbox.putAndWork(3),
