@@ -97,6 +97,15 @@ class RequestMeterTest {
         assertThat(meter.recentLoad().commands()).isEmpty();
     }
 
+    @Test
+    void manyKeysDoNotGrowTheRanking() {
+        for (int i = 0; i < 2_000; i++) {
+            node.write("set", request("", "k" + i, 0), 1);
+        }
+
+        assertThat(meter.recentLoad().keys()).hasSizeBetween(1, 256);
+    }
+
     /** The bounds are more than ten standard deviations from the true counts. */
     @Test
     void heavyLoadIsSampledAndItsHotKeyStandsOut() {
@@ -125,7 +134,6 @@ class RequestMeterTest {
         RecentLoad.Report load = meter.recentLoad();
         assertThat(load.isSampled()).isTrue();
         assertThat(looks.get()).isLessThan(12_000);
-        assertThat(load.keys()).as("of three slices").hasSizeLessThanOrEqualTo(3 * 256);
         assertThat(load.commands().values())
                 .singleElement()
                 .satisfies(set -> assertThat(set.requests()).isBetween(400_000L, 600_000L));
