@@ -134,6 +134,7 @@ class RequestMeterTest {
         RecentLoad.Report load = meter.recentLoad();
         assertThat(load.isSampled()).isTrue();
         assertThat(looks.get()).isLessThan(12_000);
+        assertThat(load.keys()).as("of three slices").hasSizeLessThanOrEqualTo(3 * 256);
         assertThat(load.commands().values())
                 .singleElement()
                 .satisfies(set -> assertThat(set.requests()).isBetween(400_000L, 600_000L));
