@@ -2,6 +2,7 @@ package io.quorate.api.support;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +21,24 @@ public final class OpenParts implements AutoCloseable {
         OpenParts parts = new OpenParts();
         try {
             return opening.apply(parts);
-        } catch (RuntimeException | Error e) {
-            try {
-                parts.close();
-            } catch (RuntimeException closing) {
-                e.addSuppressed(closing);
-            }
+        } catch (Throwable e) {
+            closed(parts, e);
             throw e;
         }
+    }
+
+    /** Closes parts in the given order, as {@link #close} does. */
+    public static void closeAll(AutoCloseable... parts) {
+        closeAll(List.of(parts));
+    }
+
+    /** Closes parts in the given order, as {@link #close} does. */
+    public static void closeAll(List<? extends AutoCloseable> parts) {
+        Throwable failure = null;
+        for (AutoCloseable part : parts) {
+            failure = closed(part, failure);
+        }
+        rethrow(failure);
     }
 
     /** Takes ownership of a part that has just been opened. */
@@ -43,28 +54,36 @@ public final class OpenParts implements AutoCloseable {
     /** Closes all parts, even if some fail, and then throws the first failure. */
     @Override
     public synchronized void close() {
-        RuntimeException failure = null;
+        Throwable failure = null;
         while (!open.isEmpty()) {
             failure = closed(open.pop(), failure);
         }
-        if (failure != null) {
-            throw failure;
-        }
+        rethrow(failure);
     }
 
-    private static @Nullable RuntimeException closed(
-            AutoCloseable part, @Nullable RuntimeException earlier) {
+    /** Closes a part, and returns the first failure so far. */
+    private static @Nullable Throwable closed(AutoCloseable part, @Nullable Throwable earlier) {
         try {
             part.close();
-            return earlier;
-        } catch (Exception e) {
-            RuntimeException failure =
-                    e instanceof RuntimeException known ? known : new IllegalStateException(e);
+        } catch (Throwable e) {
             if (earlier == null) {
-                return failure;
+                return e;
             }
-            earlier.addSuppressed(failure);
-            return earlier;
+            if (!earlier.equals(e)) {
+                earlier.addSuppressed(e);
+            }
+        }
+        return earlier;
+    }
+
+    private static void rethrow(@Nullable Throwable failure) {
+        if (failure instanceof Error error) {
+            throw error;
+        }
+        if (failure != null) {
+            throw failure instanceof RuntimeException known
+                    ? known
+                    : new IllegalStateException(failure);
         }
     }
 }

@@ -4,6 +4,7 @@ import static io.quorate.runtime.Invariant.check;
 
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.host.Lanes;
 import java.io.IOException;
 import java.util.Objects;
@@ -143,6 +144,6 @@ final class RunningEngines {
 
     /** Closes all engines. May be called on any thread. */
     void close() {
-        started.forEach(running -> running.engine().close());
+        OpenParts.closeAll(started.stream().map(RunningGeneration::engine).toList());
     }
 }

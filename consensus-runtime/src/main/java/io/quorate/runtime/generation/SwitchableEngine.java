@@ -20,6 +20,7 @@ import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.support.ApplyCost;
+import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.InvariantViolation;
 import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.host.Lanes;
@@ -368,11 +369,12 @@ public final class SwitchableEngine implements ConsensusEngine, ApplyCost.Source
 
     private void closeAll() {
         closed = true;
-        lanes.close();
-        succession.close();
-        catchUp.close();
-        changes.close("the node was closed");
-        results.failAll(new ConsensusError.LeadershipLost("the node was closed"));
+        OpenParts.closeAll(
+                lanes,
+                succession::close,
+                catchUp::close,
+                () -> changes.close("the node was closed"),
+                () -> results.failAll(new ConsensusError.LeadershipLost("the node was closed")));
     }
 
     private ConsensusError whyIdle() {

@@ -20,6 +20,7 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.ReplicaLog;
 import io.quorate.api.support.ApplyCost;
+import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.CoreFactory.CoreContext;
 import io.quorate.runtime.ProtocolCore;
 import io.quorate.runtime.host.Counters.Count;
@@ -426,18 +427,21 @@ public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane, Apply
             lanes.close();
             return;
         }
-        context.transport().unlisten(context.group());
-        running.stop();
+        OpenParts.closeAll(
+                () -> context.transport().unlisten(context.group()),
+                running::stop,
+                this::closeState,
+                lanes,
+                running::close,
+                capacity::close,
+                messageShare::close,
+                () -> Optional.ofNullable(log).ifPresent(ReplicaLog::close));
+    }
+
+    private void closeState() {
         state.close();
         if (state.isInCall()) {
             lanes.abandonApply();
-        }
-        lanes.close();
-        running.close();
-        capacity.close();
-        messageShare.close();
-        if (log != null) {
-            log.close();
         }
     }
 

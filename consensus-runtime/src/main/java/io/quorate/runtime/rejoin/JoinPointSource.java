@@ -8,6 +8,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.SnapshotStore;
+import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.JoinPoint;
@@ -156,8 +157,6 @@ public final class JoinPointSource implements AutoCloseable {
 
     @Override
     public void close() {
-        calls.close();
-        lanes.close();
-        snapshots.close();
+        OpenParts.closeAll(calls, lanes, snapshots::close);
     }
 }

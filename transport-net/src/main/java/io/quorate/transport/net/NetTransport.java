@@ -12,6 +12,7 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
+import io.quorate.api.support.OpenParts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -252,10 +253,11 @@ public final class NetTransport implements Transport {
         }
         long now = System.nanoTime();
         long graceDeadline = now + GRACE_NANOS;
-        Link.close(links.values(), graceDeadline);
-        stopping.stop(graceDeadline);
-        listeners.close(graceDeadline);
-        stopping.close(now + CLOSE_NANOS);
+        OpenParts.closeAll(
+                () -> Link.close(links.values(), graceDeadline),
+                () -> stopping.stop(graceDeadline),
+                () -> listeners.close(graceDeadline),
+                () -> stopping.close(now + CLOSE_NANOS));
         LOG.info("node {} has stopped listening for peers", self());
     }
 }
