@@ -3,7 +3,6 @@ package io.quorate.api;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
-import java.util.ServiceLoader;
 
 /** The address and the settings of an admin port, as a builder has got them. */
 record AdminChoice(String address, Map<String, String> settings) {
@@ -16,7 +15,7 @@ record AdminChoice(String address, Map<String, String> settings) {
     /** Checks the settings, and opens the port. */
     AdminPortProvider.Port open(NodeId self, Provider transport, Provider storage, Path folder) {
         AdminPortProvider provider =
-                ServiceLoader.load(AdminPortProvider.class)
+                Providers.services(AdminPortProvider.class)
                         .findFirst()
                         .orElseThrow(
                                 new ConsensusError.Invalid(

@@ -2,12 +2,16 @@ package io.quorate.api;
 
 import io.quorate.api.support.TypedText;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The providers of one kind that are on the class path or module path, by name.
@@ -53,20 +57,43 @@ public final class Providers<P extends Provider> {
     }
 
     /**
-     * Creates the providers of a type that the thread's context class loader finds. If that is the
-     * loader of {@code type}, its jars are searched only once. Internal.
+     * Creates the providers of a type that {@link #services} finds. Internal.
      *
      * @throws ConsensusException as {@link #load(String, ServiceLoader)} does
      * @hidden
      */
     public static <P extends Provider> Providers<P> ofType(String kind, Class<P> type) {
+        return collect(kind, () -> services(type).iterator());
+    }
+
+    /**
+     * Creates the services of a type that Quorate's own class loader finds, and those that the
+     * thread's context class loader adds. In a plugin, or on a thread of the host, only the first
+     * knows Quorate. Internal.
+     *
+     * @hidden
+     */
+    public static <S> Stream<S> services(Class<S> type) {
         Providers.class.getModule().addUses(type);
-        if (Thread.currentThread().getContextClassLoader() != type.getClassLoader()) {
-            return load(kind, ServiceLoader.load(type));
+        Map<Class<?>, ServiceLoader.Provider<?>> found = new LinkedHashMap<>();
+        ClassLoader context = Thread.currentThread().getContextClassLoader();
+        if (mayAdd(context, type)) {
+            ServiceLoader.load(type, context).stream()
+                    .forEach(each -> found.put(each.type(), each));
         }
-        return collect(
-                kind,
-                () -> CLASSES.get(type).stream().map(each -> type.cast(each.get())).iterator());
+        CLASSES.get(type).forEach(each -> found.putIfAbsent(each.type(), each));
+        return found.values().stream().map(each -> type.cast(each.get()));
+    }
+
+    /** The services of a host that has its own copy of Quorate are of no use to this one. */
+    private static boolean mayAdd(@Nullable ClassLoader context, Class<?> type) {
+        try {
+            return context != null
+                    && !context.equals(type.getClassLoader())
+                    && Class.forName(type.getName(), false, context).equals(type);
+        } catch (ClassNotFoundException | LinkageError e) {
+            return false;
+        }
     }
 
     /**

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -258,7 +257,7 @@ public final class ReplicaBuilder {
     }
 
     private static ReplicaRuntime.Group start(ReplicaRuntime.ReplicaPlan plan) {
-        Optional<ReplicaRuntime> runtime = ServiceLoader.load(ReplicaRuntime.class).findFirst();
+        Optional<ReplicaRuntime> runtime = Providers.services(ReplicaRuntime.class).findFirst();
         return runtime.isPresent() ? runtime.get().startReplica(plan) : PlainGroup.start(plan);
     }
 

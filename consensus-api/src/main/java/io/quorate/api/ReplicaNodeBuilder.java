@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -202,7 +201,7 @@ public final class ReplicaNodeBuilder {
                     .asException();
         }
         ReplicaRuntime runtime =
-                ServiceLoader.load(ReplicaRuntime.class)
+                Providers.services(ReplicaRuntime.class)
                         .findFirst()
                         .orElseThrow(
                                 () ->

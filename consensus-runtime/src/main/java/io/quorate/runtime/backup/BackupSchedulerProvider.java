@@ -4,11 +4,11 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.Provider;
+import io.quorate.api.Providers;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.ServiceLoader;
 
 /** Internal: what the module {@code consensus-backup} adds. Its settings are those of backups. */
 public interface BackupSchedulerProvider extends Provider {
@@ -28,7 +28,7 @@ public interface BackupSchedulerProvider extends Provider {
      */
     static BackupScheduler open(NodeId self, Path folder, Map<String, String> given) {
         BackupSchedulerProvider provider =
-                ServiceLoader.load(BackupSchedulerProvider.class)
+                Providers.services(BackupSchedulerProvider.class)
                         .findFirst()
                         .orElseThrow(
                                 new ConsensusError.Invalid(

@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -118,7 +117,7 @@ record ReplicaSetup(QuorateProperties properties) {
         String address = written.remove(LISTEN);
         if (address != null && !address.isBlank()) {
             AdminPortProvider port =
-                    ServiceLoader.load(AdminPortProvider.class)
+                    Providers.services(AdminPortProvider.class)
                             .findFirst()
                             .orElseThrow(
                                     () ->
@@ -148,7 +147,7 @@ record ReplicaSetup(QuorateProperties properties) {
             requireResolved("backup", location);
         }
         BackupSchedulerProvider provider =
-                ServiceLoader.load(BackupSchedulerProvider.class)
+                Providers.services(BackupSchedulerProvider.class)
                         .findFirst()
                         .orElseThrow(
                                 () ->

@@ -2,6 +2,7 @@ package io.quorate.kv.program;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.Providers;
 import io.quorate.kv.KvException;
 import io.quorate.kv.ProgramId;
 import java.util.Collections;
@@ -11,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
-import java.util.ServiceLoader;
 
 /** The programs of a node, by name and version. {@link TimeToLive} is always among them. */
 public final class Programs {
@@ -63,7 +63,7 @@ public final class Programs {
      */
     public static Programs onClassPath() {
         try {
-            return new Programs(ServiceLoader.load(KvProgram.class));
+            return new Programs(Providers.services(KvProgram.class).toList());
         } catch (ServiceConfigurationError | LinkageError | IllegalArgumentException e) {
             throw new ConsensusException(
                     new ConsensusError.Invalid("a program cannot be loaded: " + e.getMessage()), e);

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.ServiceLoader;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -161,7 +160,7 @@ public final class StateMachineCheck<S extends StateMachine> {
 
     private static List<SimulatedEngine> engines() {
         List<SimulatedEngine> engines =
-                Providers.load("simulated engine", ServiceLoader.load(SimulatedEngine.class)).all();
+                Providers.ofType("simulated engine", SimulatedEngine.class).all();
         if (engines.isEmpty()) {
             throw new IllegalStateException(
                     "no engine can be simulated; add simulator-raft or simulator-paxos to the tests' dependencies");
