@@ -4,9 +4,9 @@ import io.quorate.admin.json.StoppedNodes;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
+import java.time.Duration;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
@@ -19,7 +19,7 @@ final class ClusterWatch {
     /**
      * The members' cached statuses are dropped once nobody has viewed the cluster for this long.
      */
-    private static final long IDLE_MILLIS_MAX = 30_000;
+    private static final Duration IDLE_MAX = Duration.ofSeconds(30);
 
     private final ShownNode self;
     private final AtomicLong numbers = new AtomicLong();
@@ -85,8 +85,7 @@ final class ClusterWatch {
     }
 
     private void checkIdleLater() {
-        CompletableFuture.delayedExecutor(IDLE_MILLIS_MAX, TimeUnit.MILLISECONDS, Runnable::run)
-                .execute(this::forgetIfIdle);
+        self.runAfter(IDLE_MAX, this::forgetIfIdle);
     }
 
     private synchronized void forgetIfIdle() {

@@ -1,12 +1,12 @@
 package io.quorate.admin.page;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.quorate.admin.access.Caller;
 import io.quorate.api.HostPort;
+import io.quorate.api.support.ThreadSet;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -16,7 +16,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -40,7 +42,9 @@ public final class HttpFrontEnd implements AutoCloseable {
     private static final Duration EXCHANGE_MAX = Duration.ofSeconds(20);
 
     private final HttpServer server;
-    private final ThreadPoolExecutor threads;
+    private final ThreadSet threads = new ThreadSet();
+    private final ThreadPoolExecutor exchanges;
+    private final ScheduledExecutorService timer;
     private final String host;
     private final Function<Request, Reply> pages;
 
@@ -68,33 +72,33 @@ public final class HttpFrontEnd implements AutoCloseable {
         this.host = listen.host();
         this.pages = pages;
         server = listen(new InetSocketAddress(InetAddress.getByName(host), listen.port()), tls);
-        threads =
+        String name = "http-" + server.getAddress().getPort();
+        timer = threads.newTimer(name);
+        exchanges =
                 new ThreadPoolExecutor(
                         THREADS,
                         THREADS,
                         30,
                         TimeUnit.SECONDS,
                         new ArrayBlockingQueue<>(WAITING_MAX),
-                        new ThreadFactoryBuilder()
-                                .setDaemon(true)
-                                .setNameFormat("http-" + server.getAddress().getPort())
-                                .build());
-        threads.allowCoreThreadTimeOut(true);
-        server.setExecutor(exchange -> threads.execute(() -> runWithin(exchangeMax, exchange)));
+                        threads.factory(name));
+        exchanges.allowCoreThreadTimeOut(true);
+        server.setExecutor(exchange -> exchanges.execute(() -> runWithin(exchangeMax, exchange)));
         server.createContext("/", this::handle);
         // The server's own thread is a daemon only if a daemon starts it.
-        CompletableFuture.runAsync(server::start, threads).join();
+        CompletableFuture.runAsync(server::start, exchanges).join();
     }
 
     /**
      * Interrupts an exchange that takes too long, which closes its connection. A client that sends
      * or receives byte by byte must not hold a thread.
      */
-    private static void runWithin(Duration limit, Runnable exchange) {
+    private void runWithin(Duration limit, Runnable exchange) {
         FutureTask<Boolean> running = new FutureTask<>(exchange, true);
-        CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
-                .execute(() -> running.cancel(true));
+        Future<?> timeout =
+                timer.schedule(() -> running.cancel(true), limit.toNanos(), TimeUnit.NANOSECONDS);
         running.run();
+        timeout.cancel(false);
     }
 
     private static HttpServer listen(InetSocketAddress address, Optional<SSLContext> tls)
@@ -161,6 +165,6 @@ public final class HttpFrontEnd implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
-        threads.shutdownNow();
+        threads.stop(Duration.ofSeconds(1), exchanges, timer);
     }
 }

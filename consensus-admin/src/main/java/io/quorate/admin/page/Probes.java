@@ -2,8 +2,10 @@ package io.quorate.admin.page;
 
 import io.quorate.admin.access.Guard;
 import io.quorate.admin.wire.Role;
+import io.quorate.api.support.TimedJoin;
 import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.v1.StatusReply;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -38,15 +40,16 @@ final class Probes {
         Optional<String> problem = readProblem();
         if (problem.isEmpty() && !request.parameter("writes").equals(Optional.of("false"))) {
             problem =
-                    view.writeProblem()
-                            .thenApply(
-                                    found -> found.map(obstacle -> "takes no writes: " + obstacle))
-                            .toCompletableFuture()
-                            .completeOnTimeout(
-                                    Optional.of("has not finished its first check of writes"),
-                                    READY_SECONDS_MAX,
-                                    TimeUnit.SECONDS)
-                            .join();
+                    TimedJoin.orElse(
+                            view.writeProblem()
+                                    .thenApply(
+                                            found ->
+                                                    found.map(
+                                                            obstacle ->
+                                                                    "takes no writes: "
+                                                                            + obstacle)),
+                            Duration.ofSeconds(READY_SECONDS_MAX),
+                            Optional.of("has not finished its first check of writes"));
         }
         return problem.map(reason -> failure(request, "not ready", "the node " + reason))
                 .orElseGet(() -> Reply.text(200, "ready"));

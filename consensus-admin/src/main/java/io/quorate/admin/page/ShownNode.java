@@ -24,6 +24,9 @@ public interface ShownNode {
     /** Requests the status of another member. It fails after {@link #POLL_TIMEOUT}. */
     CompletionStage<StatusReply> statusOf(int node, StatusRequest request);
 
+    /** Runs a task that does not block after a delay, unless the node has stopped by then. */
+    void runAfter(Duration delay, Runnable task);
+
     /** Waits for the outcome of an election that is in progress, for a few seconds at most. */
     default void awaitElection() {}
 

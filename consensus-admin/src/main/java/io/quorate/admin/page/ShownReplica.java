@@ -7,11 +7,12 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
+import io.quorate.runtime.group.Group;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** An application's replica, as its pages show it. */
@@ -40,14 +41,15 @@ record ShownReplica(int group, GroupStatus source, ApplicationPort port) impleme
 
     @Override
     public CompletionStage<StatusReply> statusOf(int node, StatusRequest request) {
-        return port.peers()
-                .status(group, NodeId.of(node), request)
-                .toCompletableFuture()
-                .orTimeout(POLL_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
-                .exceptionallyCompose(
-                        failure ->
-                                CompletableFuture.failedFuture(
-                                        failure instanceof TimeoutException ? silence() : failure));
+        CompletableFuture<StatusReply> reply =
+                port.peers().status(group, NodeId.of(node), request).toCompletableFuture();
+        runAfter(POLL_TIMEOUT, () -> reply.completeExceptionally(silence()));
+        return reply;
+    }
+
+    @Override
+    public void runAfter(Duration delay, Runnable task) {
+        Group.of(source.replica()).lanes().loopAfter(delay.toNanos(), task);
     }
 
     private static TimeoutException silence() {

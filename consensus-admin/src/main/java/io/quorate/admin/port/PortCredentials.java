@@ -1,6 +1,5 @@
 package io.quorate.admin.port;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.quorate.admin.access.CredentialConcerns;
 import io.quorate.admin.access.Guard;
 import io.quorate.admin.access.UsersFile;
@@ -12,10 +11,11 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.support.Reloadable;
+import io.quorate.api.support.ThreadSet;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -35,12 +35,8 @@ final class PortCredentials implements AutoCloseable {
     private final Optional<UsersFile> users;
     private final Optional<Reloadable<TlsContent>> tls;
     private final Guard guard;
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(
-                    new ThreadFactoryBuilder()
-                            .setDaemon(true)
-                            .setNameFormat("admin-credentials")
-                            .build());
+    private final ThreadSet threads = new ThreadSet();
+    private final ScheduledExecutorService timer = threads.newTimer("admin-credentials");
 
     /**
      * Reads the files, and starts to follow them.
@@ -101,6 +97,6 @@ final class PortCredentials implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        threads.stop(Duration.ofSeconds(1), timer);
     }
 }

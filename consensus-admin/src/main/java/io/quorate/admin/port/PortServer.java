@@ -1,7 +1,6 @@
 package io.quorate.admin.port;
 
 import com.google.common.base.Throwables;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.grpc.HandlerRegistry;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
@@ -19,14 +18,16 @@ import io.quorate.admin.wire.TlsFiles;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.HostPort;
+import io.quorate.api.support.OpenParts;
+import io.quorate.api.support.ThreadSet;
 import io.quorate.api.support.TlsVersions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 
@@ -51,6 +52,7 @@ final class PortServer implements AutoCloseable {
 
     private static final long CLOSE_SECONDS_MAX = 10;
 
+    private final ThreadSet threads = new ThreadSet();
     private final EventLoopGroup network;
     private final ExecutorService calls;
     private final Server server;
@@ -77,7 +79,7 @@ final class PortServer implements AutoCloseable {
                 tls.map(context -> credentials(context, settings))
                         .orElseGet(InsecureServerCredentials::create);
         network = eventLoop();
-        calls = Executors.newFixedThreadPool(CALL_THREADS, threads("admin-calls"));
+        calls = Executors.newFixedThreadPool(CALL_THREADS, threads.factory("admin-calls"));
         server =
                 NettyServerBuilder.forAddress(socket, credentials)
                         .bossEventLoopGroup(network)
@@ -105,12 +107,8 @@ final class PortServer implements AutoCloseable {
 
     // Netty 4.1, which an application may bring, lacks the replacement.
     @SuppressWarnings("deprecation")
-    private static EventLoopGroup eventLoop() {
-        return new NioEventLoopGroup(1, threads("admin-network"));
-    }
-
-    private static ThreadFactory threads(String name) {
-        return new ThreadFactoryBuilder().setDaemon(true).setNameFormat(name).build();
+    private EventLoopGroup eventLoop() {
+        return new NioEventLoopGroup(1, threads.factory("admin-network"));
     }
 
     static ConsensusException cannotListen(String what, String address, IOException failure) {
@@ -145,14 +143,22 @@ final class PortServer implements AutoCloseable {
     /** Ends all calls, and returns when the address is free. */
     @Override
     public void close() {
+        OpenParts.closeAll(this::stopServer, this::stopThreads);
+    }
+
+    private void stopServer() {
         server.shutdownNow();
         try {
             server.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void stopThreads() {
         network.shutdownGracefully(0, CLOSE_SECONDS_MAX, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
         calls.shutdown();
+        threads.awaitExit(Duration.ofSeconds(CLOSE_SECONDS_MAX));
     }
 }

@@ -5,7 +5,6 @@ import io.quorate.admin.wire.ErrorCode;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
-import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.group.Group;
@@ -15,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Forwards a group's operations to its leader, but refuses them if no leader answers promptly. So a
@@ -24,7 +22,7 @@ import java.util.concurrent.TimeoutException;
 final class PromptOperations implements Operations {
 
     /** This is shorter than the timeout of the command's single attempts. */
-    private static final long LEADER_MILLIS_MAX = 1_500;
+    private static final long LEADER_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     private final Group group;
 
@@ -34,16 +32,16 @@ final class PromptOperations implements Operations {
 
     @Override
     public CompletionStage<GroupView> view() {
-        return group.operations()
-                .view()
-                .toCompletableFuture()
-                .orTimeout(LEADER_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                .exceptionallyCompose(
-                        failure ->
-                                CompletableFuture.failedStage(
-                                        FutureFailure.of(failure) instanceof TimeoutException
-                                                ? noLeader()
-                                                : failure));
+        CompletableFuture<GroupView> view = group.operations().view().toCompletableFuture();
+        group.lanes()
+                .loopAfter(
+                        LEADER_NANOS_MAX,
+                        () -> {
+                            if (!view.isDone()) {
+                                view.completeExceptionally(noLeader());
+                            }
+                        });
+        return view;
     }
 
     private CallFailure noLeader() {

@@ -1,9 +1,8 @@
 package io.quorate.admin.service;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.support.ThreadSet;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,12 +35,9 @@ public final class Transfers implements AutoCloseable {
         }
     }
 
-    private final ExecutorService threads =
-            Executors.newCachedThreadPool(
-                    new ThreadFactoryBuilder()
-                            .setDaemon(true)
-                            .setNameFormat("state-sender")
-                            .build());
+    private final ThreadSet threads = new ThreadSet();
+    private final ExecutorService senders =
+            Executors.newCachedThreadPool(threads.factory("state-sender"));
 
     /**
      * Starts {@code transfer} on its own thread, and ends the stream of replies when it has
@@ -56,7 +52,7 @@ public final class Transfers implements AutoCloseable {
         }
         OutgoingStream<A> stream = new OutgoingStream<>(sink);
         try {
-            threads.execute(
+            senders.execute(
                     () -> {
                         Optional<Throwable> failure = run(transfer, stream);
                         limit.free().release();
@@ -89,8 +85,7 @@ public final class Transfers implements AutoCloseable {
     /** Aborts the running transfers, and waits briefly for their threads. */
     @Override
     public void close() {
-        threads.shutdownNow();
-        if (!Uninterruptibles.awaitTerminationUninterruptibly(threads, CLOSE_TIMEOUT)) {
+        if (!threads.stop(CLOSE_TIMEOUT, senders)) {
             LOG.warn("a transfer is still running {} s after the stop", CLOSE_TIMEOUT.toSeconds());
         }
     }

@@ -1,10 +1,11 @@
 package io.quorate.admin.status;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.quorate.api.HistoryStatus;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
+import io.quorate.api.support.ThreadSet;
 import io.quorate.kv.v1.StatusReply;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,13 +42,9 @@ public final class GroupStatuses implements AutoCloseable {
     private final FolderSpace space;
     private final long startedNanos = System.nanoTime();
     private final Map<Integer, GroupStatus> known = new ConcurrentHashMap<>();
+    private final ThreadSet threads = new ThreadSet();
     private final ScheduledExecutorService timers =
-            Executors.newScheduledThreadPool(
-                    THREADS,
-                    new ThreadFactoryBuilder()
-                            .setDaemon(true)
-                            .setNameFormat("admin-status")
-                            .build());
+            Executors.newScheduledThreadPool(THREADS, threads.factory("admin-status"));
     private volatile IntFunction<String> pages = group -> "";
 
     private GroupStatuses(
@@ -144,6 +141,6 @@ public final class GroupStatuses implements AutoCloseable {
 
     @Override
     public void close() {
-        timers.shutdownNow();
+        threads.stop(Duration.ofSeconds(1), timers);
     }
 }

@@ -21,7 +21,8 @@ public final class SpoolFolder {
     /** Keeps spools in the heap. */
     public static final SpoolFolder NONE = new SpoolFolder(null, () -> 0);
 
-    private static final ThreadLocal<SpoolFolder> CURRENT = ThreadLocal.withInitial(() -> NONE);
+    /** Null outside a call: a value that stays on a thread of the host keeps its class loader. */
+    private static final ThreadLocal<@Nullable SpoolFolder> CURRENT = new ThreadLocal<>();
 
     /**
      * A call of a state machine. Internal.
@@ -56,7 +57,7 @@ public final class SpoolFolder {
     }
 
     static SpoolFolder current() {
-        return CURRENT.get();
+        return Objects.requireNonNullElse(CURRENT.get(), NONE);
     }
 
     boolean exists() {

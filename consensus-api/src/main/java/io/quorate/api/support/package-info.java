@@ -1,6 +1,6 @@
 /**
- * Files and limits that Quorate's modules share. It depends on no library, and is not part of the
- * contracts for engines, transports, storages or state machines.
+ * Files, threads and limits that Quorate's modules share. It depends on no library, and is not part
+ * of the contracts for engines, transports, storages or state machines.
  *
  * <p>Begin at {@link DurableFiles}, which writes files that survive a power failure.
  *
@@ -10,6 +10,7 @@
  *   <li>A {@link Spool} holds a saved state outside the heap, in a {@link SpoolFolder}.
  *   <li>{@link ApplyCost} and {@link RateWindow} bound what is in flight, and {@link
  *       OverloadDetector} what waits.
+ *   <li>A {@link ThreadSet} has the threads of a part, and {@link OpenParts} closes parts.
  * </ul>
  */
 @NullMarked

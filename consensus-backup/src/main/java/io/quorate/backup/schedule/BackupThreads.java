@@ -6,6 +6,8 @@ import io.quorate.api.Concern;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.DurableFiles;
+import io.quorate.api.support.OpenParts;
+import io.quorate.api.support.ThreadSet;
 import io.quorate.backup.store.ObjectStore;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupReporter;
@@ -13,10 +15,10 @@ import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.backup.ScheduledBackup;
 import io.quorate.runtime.storage.FreeSpace;
-import io.quorate.runtime.support.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -47,6 +49,7 @@ final class BackupThreads implements BackupScheduler {
     private final SpoolSpace space;
     private final LogThreads logs;
     private final LeftSpools left;
+    private final ThreadSet threads = new ThreadSet();
     private final ScheduledExecutorService snapshots;
 
     private final Set<GroupBackup> started = new CopyOnWriteArraySet<>();
@@ -71,7 +74,7 @@ final class BackupThreads implements BackupScheduler {
         this.left = new LeftSpools(settings, store, space, logs, this::mayBeDestructive);
         this.snapshots =
                 Executors.newSingleThreadScheduledExecutor(
-                        task -> DaemonThreads.create("backup-snapshots-" + self, task));
+                        threads.factory("backup-snapshots-" + self));
         snapshots.scheduleWithFixedDelay(
                 () -> started.forEach(GroupBackup::uploadSnapshot),
                 tick,
@@ -119,15 +122,11 @@ final class BackupThreads implements BackupScheduler {
 
     @Override
     public void close() {
-        left.close();
-        logs.close();
-        snapshots.shutdownNow();
-        try {
-            snapshots.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        store.close();
+        OpenParts.closeAll(
+                left::close,
+                logs::close,
+                () -> threads.stop(Duration.ofSeconds(CLOSE_SECONDS), snapshots),
+                store::close);
     }
 
     private final class Heartbeats implements LogThreads.Source {

@@ -1,7 +1,8 @@
 package io.quorate.backup.schedule;
 
 import io.quorate.api.NodeId;
-import io.quorate.runtime.support.DaemonThreads;
+import io.quorate.api.support.ThreadSet;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,13 +36,14 @@ final class LogThreads implements AutoCloseable {
     private final Map<Source, Semaphore> sources = new ConcurrentHashMap<>();
 
     private final Semaphore uploads = new Semaphore(UPLOADS_MAX);
+    private final ThreadSet threads = new ThreadSet();
     private final ScheduledExecutorService clock;
     private final ExecutorService pool;
 
     LogThreads(NodeId self, long tickMillis) {
-        ThreadFactory threads = task -> DaemonThreads.create("backup-log-" + self, task);
-        this.pool = Executors.newCachedThreadPool(threads);
-        this.clock = Executors.newSingleThreadScheduledExecutor(threads);
+        ThreadFactory factory = threads.factory("backup-log-" + self);
+        this.pool = Executors.newCachedThreadPool(factory);
+        this.clock = Executors.newSingleThreadScheduledExecutor(factory);
         clock.scheduleWithFixedDelay(
                 () -> sources.forEach(this::offerTurn),
                 tickMillis,
@@ -100,7 +102,6 @@ final class LogThreads implements AutoCloseable {
 
     @Override
     public void close() {
-        clock.shutdownNow();
-        pool.shutdownNow();
+        threads.stop(Duration.ofSeconds(1), clock, pool);
     }
 }

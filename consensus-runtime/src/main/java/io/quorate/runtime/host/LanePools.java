@@ -1,13 +1,13 @@
 package io.quorate.runtime.host;
 
-import io.quorate.runtime.support.DaemonThreads;
+import io.quorate.api.support.ThreadSet;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** The production {@link LaneSource}: one pool of threads for each kind of lane, and one timer. */
@@ -31,6 +31,7 @@ final class LanePools implements LaneSource {
     private static final long TIMER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final String name;
+    private final ThreadSet threads = new ThreadSet();
     private final WorkerPool loops;
     private final WorkerPool blockingLoops;
     private final WorkerPool apply;
@@ -51,16 +52,11 @@ final class LanePools implements LaneSource {
         this.apply = pool("apply", applyThreads);
         this.storage = pool("storage", STORAGE_THREADS);
         this.background = pool("background", BACKGROUND_THREADS);
-        this.timer =
-                new ScheduledThreadPoolExecutor(
-                        1,
-                        DaemonThreads.factory(name + "-timer", thread -> {}),
-                        new ThreadPoolExecutor.DiscardPolicy());
-        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        this.timer = threads.newTimer(name + "-timer");
     }
 
-    private WorkerPool pool(String kind, int threads) {
-        return new WorkerPool(threads, DaemonThreads.factory(name + "-" + kind, thread -> {}));
+    private WorkerPool pool(String kind, int threadsMax) {
+        return new WorkerPool(threadsMax, threads.factory(name + "-" + kind));
     }
 
     @Override
@@ -110,7 +106,7 @@ final class LanePools implements LaneSource {
             for (WorkerPool pool : List.of(loops, blockingLoops, storage, background, apply)) {
                 pool.close(deadline);
             }
-            timer.awaitTermination(1, TimeUnit.SECONDS);
+            threads.awaitExit(Duration.ofNanos(deadline - System.nanoTime()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -26,6 +26,7 @@ final class WorkerPool implements Executor {
     private final ArrayDeque<Thread> idle = new ArrayDeque<>();
     private int threads;
     private @Nullable Thread waking;
+    private boolean keepsIdleThreads = true;
     private boolean isClosed;
 
     WorkerPool(int threadsMax, ThreadFactory factory) {
@@ -99,7 +100,7 @@ final class WorkerPool implements Executor {
                 }
                 task = tasks.poll();
                 called = callWorker();
-                if (task == null && (isClosed || System.nanoTime() - deadline >= 0)) {
+                if (task == null && (!keepsIdleThreads || System.nanoTime() - deadline >= 0)) {
                     threads--;
                     notifyAll();
                     return null;
@@ -116,13 +117,19 @@ final class WorkerPool implements Executor {
         }
     }
 
+    /** From now on, a thread exits as soon as it finds no task. */
+    synchronized void endIdleThreads() {
+        keepsIdleThreads = false;
+        idle.forEach(LockSupport::unpark);
+    }
+
     /**
      * Drops all tasks that are submitted from now on, and waits until the deadline for the threads
      * to finish the queued ones.
      */
     synchronized void close(long deadlineNanos) throws InterruptedException {
         isClosed = true;
-        idle.forEach(LockSupport::unpark);
+        endIdleThreads();
         while (threads > 0 && deadlineNanos - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
         }

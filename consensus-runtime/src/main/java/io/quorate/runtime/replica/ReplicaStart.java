@@ -14,6 +14,7 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.support.OpenParts;
+import io.quorate.api.support.TimedJoin;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSchedulerProvider;
 import io.quorate.runtime.generation.RestoredGeneration;
@@ -30,12 +31,12 @@ import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.rejoin.JoinPointSource;
 import io.quorate.runtime.rejoin.Rejoin;
 import io.quorate.runtime.repair.RepairedStart;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Starts a {@link Group} that has a storage and a transport to itself, on real files and threads.
@@ -43,7 +44,7 @@ import java.util.concurrent.TimeUnit;
 final class ReplicaStart {
 
     /** The gate has shorter limits of its own; this one holds if its thread does not run. */
-    private static final long ANSWERS_SECONDS_MAX = 15;
+    private static final Duration ANSWERS_TIMEOUT = Duration.ofSeconds(15);
 
     private final ReplicaPlan plan;
     private final StorageContext context;
@@ -225,10 +226,7 @@ final class ReplicaStart {
         gate.guard(() -> group.engine().status().membership(), failure::complete);
         gate.start();
         Optional<ConsensusError> verdict =
-                gate.firstAnswers()
-                        .toCompletableFuture()
-                        .completeOnTimeout(Optional.empty(), ANSWERS_SECONDS_MAX, TimeUnit.SECONDS)
-                        .join();
+                TimedJoin.orElse(gate.firstAnswers(), ANSWERS_TIMEOUT, Optional.empty());
         if (verdict.orElse(null) instanceof ConsensusError.Amnesia) {
             throw new DataLost(store.lostIn().orElseThrow());
         }

@@ -5,12 +5,13 @@ import io.quorate.api.LogListener;
 import io.quorate.api.ReplicaLog;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
+import io.quorate.api.support.ThreadSet;
 import io.quorate.runtime.support.DaemonThreads;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A storage that keeps logs and snapshots in memory. It follows the same contract as the storage on
@@ -20,13 +21,14 @@ final class MemoryStorage implements Storage {
 
     private final MemoryContents contents;
     private final UUID opening = UUID.randomUUID();
+    private final ThreadSet threads = new ThreadSet();
     private final ExecutorService notifier;
     private final TreeMap<Integer, MemoryLog> open = new TreeMap<>();
     private boolean closed;
 
     MemoryStorage(MemoryContents contents, String threadName) {
         this.contents = contents;
-        this.notifier = DaemonThreads.serialExecutor(threadName, thread -> {});
+        this.notifier = DaemonThreads.serialExecutor(threadName, threads::add);
     }
 
     @Override
@@ -90,10 +92,6 @@ final class MemoryStorage implements Storage {
         }
         left.values().forEach(MemoryLog::close);
         notifier.shutdown();
-        try {
-            notifier.awaitTermination(5, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        threads.awaitExit(Duration.ofSeconds(5));
     }
 }

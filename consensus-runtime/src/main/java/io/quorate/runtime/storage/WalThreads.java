@@ -1,47 +1,53 @@
 package io.quorate.runtime.storage;
 
+import io.quorate.api.support.ThreadSet;
+import io.quorate.api.support.TimedJoin;
 import io.quorate.runtime.support.DaemonThreads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Set;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The two threads of a storage outside the simulator, one for commits and one for file maintenance,
- * and the lock on the storage's directory.
+ * The threads of a storage outside the simulator: one for commits, one for file maintenance, and a
+ * timer. It also holds the lock on the storage's directory.
  */
 final class WalThreads {
 
     /** The time between two checks for free space on a full disk. */
-    private static final long PAUSE_MILLIS = 100;
+    private static final Duration PAUSE = Duration.ofMillis(100);
 
-    private static final long IDLE_SECONDS = 5;
+    private static final Duration IDLE = Duration.ofSeconds(5);
 
+    private final ThreadSet own = new ThreadSet();
     private final ThreadPoolExecutor commit;
     private final ThreadPoolExecutor files;
+    private final ScheduledExecutorService timer;
     private final Closeable held;
-    private final Set<Thread> own = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param held the lock on the directory, which is closed after both threads have exited
+     * @param held the lock on the directory, which is closed after the threads have exited
      */
     WalThreads(String name, Closeable held) {
         this.commit = DaemonThreads.serialExecutor(name, own::add);
         this.files = DaemonThreads.serialExecutor(name + "-files", own::add);
+        this.timer = own.newTimer(name + "-timer");
         this.held = held;
     }
 
     WalLanes lanes() {
         return new WalLanes(
-                commit,
-                CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, commit),
-                this::commitAndWait,
-                files,
-                CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS, files));
+                commit, delayed(PAUSE, commit), this::commitAndWait, files, delayed(IDLE, files));
+    }
+
+    private Executor delayed(Duration delay, Executor lane) {
+        return task ->
+                timer.schedule(() -> lane.execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /**
@@ -49,37 +55,32 @@ final class WalThreads {
      * task directly: any other thread might be interrupted, which would close the log's files.
      */
     private void commitAndWait(Runnable task) {
-        if (own.contains(Thread.currentThread())) {
+        if (own.containsCurrent()) {
             task.run();
             return;
         }
-        CompletableFuture<Void> done = CompletableFuture.runAsync(task, commit);
+        CompletableFuture<Boolean> done =
+                CompletableFuture.runAsync(task, commit).thenApply(ran -> true);
         while (!done.isDone() && !commit.isTerminated()) {
-            done.copy().completeOnTimeout(null, PAUSE_MILLIS, TimeUnit.MILLISECONDS).join();
+            TimedJoin.orElse(done, PAUSE, false);
         }
     }
 
     /**
-     * Stops both threads after their queued tasks, and unlocks the directory. The threads are never
+     * Stops the threads after their queued tasks, and unlocks the directory. The threads are never
      * interrupted, because that would close the files they use. If one of them calls this method,
      * it does not wait for them to exit.
      */
     void close() {
+        timer.shutdown();
         commit.shutdown();
         files.shutdown();
-        boolean interrupted = false;
-        boolean ended = own.contains(Thread.currentThread());
-        while (!ended) {
-            try {
-                ended =
-                        commit.awaitTermination(1, TimeUnit.MINUTES)
-                                && files.awaitTermination(1, TimeUnit.MINUTES);
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
+        boolean hasEnded = own.containsCurrent();
+        while (!hasEnded) {
+            hasEnded =
+                    own.awaitExit(Duration.ofMinutes(1))
+                            && commit.isTerminated()
+                            && files.isTerminated();
         }
         try {
             held.close();

@@ -21,10 +21,15 @@ public final class DaemonThreads {
         return thread;
     }
 
-    /** A factory that also passes each new thread to {@code onCreated}. */
+    /**
+     * A factory that also passes each new thread to {@code onCreated}. Its threads have the context
+     * class loader of the current thread, whichever thread starts them.
+     */
     public static ThreadFactory factory(String name, Consumer<Thread> onCreated) {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
         return task -> {
             Thread thread = create(name, task);
+            thread.setContextClassLoader(loader);
             onCreated.accept(thread);
             return thread;
         };

@@ -4,10 +4,11 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
+import io.quorate.api.support.FutureFailure;
+import io.quorate.api.support.TimedJoin;
+import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The health of a replica, without the types that differ between versions of Spring Boot.
@@ -68,18 +69,14 @@ record ReplicaHealth(String status, Map<String, Object> details) {
     }
 
     private static Optional<String> readProblem(Replica replica) {
-        return replica.read(Optional::<String>empty)
-                .toCompletableFuture()
-                .exceptionally(
-                        e ->
-                                Optional.of(
-                                        "could not read: "
-                                                + Objects.requireNonNullElse(e.getCause(), e)
-                                                        .getMessage()))
-                .completeOnTimeout(
-                        Optional.of("could not read within " + READ_MILLIS_MAX + " ms"),
-                        READ_MILLIS_MAX,
-                        TimeUnit.MILLISECONDS)
-                .join();
+        return TimedJoin.orElse(
+                replica.read(Optional::<String>empty)
+                        .exceptionally(
+                                e ->
+                                        Optional.of(
+                                                "could not read: "
+                                                        + FutureFailure.of(e).getMessage())),
+                Duration.ofMillis(READ_MILLIS_MAX),
+                Optional.of("could not read within " + READ_MILLIS_MAX + " ms"));
     }
 }

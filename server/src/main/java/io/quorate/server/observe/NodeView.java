@@ -24,7 +24,9 @@ import io.quorate.server.meter.NodeHistory;
 import io.quorate.server.status.OpenPorts;
 import io.quorate.server.status.ServingCheck;
 import io.quorate.server.status.StatusAssembler;
+import io.quorate.server.thread.Scheduler;
 import io.quorate.server.writable.WriteCheck;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -46,6 +48,7 @@ public final class NodeView implements ShownNode {
     private final NodeHistory history;
 
     private final PeerForwarding peers;
+    private final Scheduler scheduler;
     private volatile Supplier<Optional<String>> nodeProblem = Optional::empty;
 
     public NodeView(
@@ -58,6 +61,7 @@ public final class NodeView implements ShownNode {
             NodeHistory history) {
         this.peers = group.peerForwarding();
         this.config = group.node().config();
+        this.scheduler = group.node().scheduler();
         this.status = status;
         this.ports = ports;
         this.engine = group.engine();
@@ -67,6 +71,11 @@ public final class NodeView implements ShownNode {
         this.serving = serving;
         this.writes = writes;
         this.history = history;
+    }
+
+    @Override
+    public void runAfter(Duration delay, Runnable task) {
+        scheduler.after(delay.toMillis(), task);
     }
 
     /** Sets a further reason not to be ready, which is asked for once this replica is. */

@@ -12,8 +12,10 @@ import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.quorate.api.support.ThreadSet;
 import io.quorate.transport.net.LocalNode;
 import io.quorate.transport.net.TransportThreads;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
@@ -34,6 +36,7 @@ final class GrpcThreads {
 
     private static final boolean EPOLL = Epoll.isAvailable();
 
+    private final ThreadSet loopThreads = new ThreadSet();
     private final EventLoopGroup messages;
     private final EventLoopGroup bulk;
     private final List<EventLoopGroup> loops;
@@ -55,8 +58,9 @@ final class GrpcThreads {
     // The replacement for this deprecated API is missing in Netty 4.1, which an application may
     // use.
     @SuppressWarnings("deprecation")
-    private static EventLoopGroup eventLoop(String name) {
-        ThreadFactory daemons = new DefaultThreadFactory(name, true);
+    private EventLoopGroup eventLoop(String name) {
+        ThreadFactory ofNetty = new DefaultThreadFactory(name, true);
+        ThreadFactory daemons = task -> loopThreads.add(ofNetty.newThread(task));
         return EPOLL ? new EpollEventLoopGroup(1, daemons) : new NioEventLoopGroup(1, daemons);
     }
 
@@ -93,16 +97,6 @@ final class GrpcThreads {
         blocking.close(deadlineNanos - LOOP_SHUTDOWN_NANOS);
         loops.forEach(
                 group -> group.shutdownGracefully(0, LOOP_SHUTDOWN_NANOS, TimeUnit.NANOSECONDS));
-        try {
-            for (EventLoopGroup group : loops) {
-                group.awaitTermination(left(deadlineNanos), TimeUnit.NANOSECONDS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static long left(long deadlineNanos) {
-        return Math.max(0, deadlineNanos - System.nanoTime());
+        loopThreads.awaitExit(Duration.ofNanos(deadlineNanos - System.nanoTime()));
     }
 }

@@ -1,9 +1,9 @@
 package io.quorate.transport.net;
 
+import io.quorate.api.support.ThreadSet;
+import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 public final class TransportThreads {
 
     private final String prefix;
-    private final Set<Thread> alive = ConcurrentHashMap.newKeySet();
+    private final ThreadSet threads = new ThreadSet();
     private final List<ExecutorService> pools = new CopyOnWriteArrayList<>();
     private final ScheduledThreadPoolExecutor timer;
 
@@ -50,20 +50,7 @@ public final class TransportThreads {
     }
 
     private ThreadFactory factory(String name) {
-        return work -> {
-            Thread thread = new Thread(() -> runAndForget(work), prefix + name);
-            thread.setDaemon(true);
-            alive.add(thread);
-            return thread;
-        };
-    }
-
-    private void runAndForget(Runnable work) {
-        try {
-            work.run();
-        } finally {
-            alive.remove(Thread.currentThread());
-        }
+        return threads.factory(prefix + name);
     }
 
     /**
@@ -72,20 +59,7 @@ public final class TransportThreads {
      */
     public void close(long deadlineNanos) {
         pools.forEach(ExecutorService::shutdownNow);
-        List<Thread> all = List.copyOf(alive);
-        all.forEach(Thread::interrupt);
-        boolean interrupted = Thread.interrupted();
-        for (Thread thread : all) {
-            try {
-                if (thread != Thread.currentThread()) {
-                    TimeUnit.NANOSECONDS.timedJoin(thread, deadlineNanos - System.nanoTime());
-                }
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        threads.interrupt();
+        threads.awaitExit(Duration.ofNanos(deadlineNanos - System.nanoTime()));
     }
 }

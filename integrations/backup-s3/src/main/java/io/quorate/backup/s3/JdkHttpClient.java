@@ -1,6 +1,8 @@
 package io.quorate.backup.s3;
 
 import io.quorate.api.PemFiles;
+import io.quorate.api.support.FutureFailure;
+import io.quorate.api.support.ThreadSet;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,9 +15,14 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import software.amazon.awssdk.http.AbortableInputStream;
@@ -39,6 +46,9 @@ final class JdkHttpClient implements SdkHttpClient {
 
     private static final int ERROR_BYTES_MAX = 64 << 10;
 
+    private final ThreadSet threads = new ThreadSet();
+    private final ExecutorService workers =
+            Executors.newCachedThreadPool(threads.factory("HttpClient-worker"));
     private final HttpClient client;
     private final Duration timeout;
 
@@ -46,10 +56,34 @@ final class JdkHttpClient implements SdkHttpClient {
         HttpClient.Builder builder =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
+                        .executor(workers)
                         .connectTimeout(timeout);
         caFile.map(JdkHttpClient::trusting).ifPresent(builder::sslContext);
-        this.client = builder.build();
+        this.client = build(builder);
         this.timeout = timeout;
+    }
+
+    /**
+     * Java 17 cannot close its client, but an interrupt ends the client's own thread. That thread
+     * joins the group of the one that builds the client, and so can be found.
+     */
+    private HttpClient build(HttpClient.Builder builder) {
+        ThreadGroup group = new ThreadGroup("HttpClient");
+        HttpClient built;
+        try {
+            built =
+                    CompletableFuture.supplyAsync(
+                                    builder::build,
+                                    task ->
+                                            threads.add(new Thread(group, task, "HttpClient-start"))
+                                                    .start())
+                            .join();
+        } catch (CompletionException e) {
+            throw FutureFailure.unchecked(e);
+        }
+        Thread[] started = new Thread[group.activeCount() + 1];
+        Arrays.stream(started, 0, group.enumerate(started)).forEach(threads::add);
+        return built;
     }
 
     private static SSLContext trusting(Path caFile) {
@@ -168,6 +202,7 @@ final class JdkHttpClient implements SdkHttpClient {
 
     @Override
     public void close() {
-        // Java 17 cannot close its client, whose threads and connections end once it is garbage.
+        threads.interrupt();
+        threads.stop(Duration.ofSeconds(1), workers);
     }
 }

@@ -37,7 +37,10 @@ final class S3Store implements ObjectStore {
     private final S3Settings settings;
 
     /** Built by the first call, since that reads files and loads many classes. */
-    private volatile @Nullable S3Client client;
+    // The following fields are guarded by this.
+    private @Nullable JdkHttpClient http;
+
+    private @Nullable S3Client client;
 
     private volatile boolean closed;
 
@@ -249,15 +252,20 @@ final class S3Store implements ObjectStore {
     private synchronized S3Client client() {
         S3Client built = client;
         if (built == null) {
-            built = SdkClients.s3(settings);
+            if (http == null) {
+                http = new JdkHttpClient(settings.caFile(), settings.timeout());
+            }
+            built = SdkClients.s3(settings, http);
             client = built;
         }
         return built;
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         closed = true;
-        client = null;
+        if (http != null) {
+            http.close();
+        }
     }
 }

@@ -31,9 +31,8 @@ final class SdkClients {
 
     private SdkClients() {}
 
-    /** The client holds nothing that needs closing. */
-    static S3Client s3(S3Settings settings) {
-        SdkHttpClient http = new JdkHttpClient(settings.caFile(), settings.timeout());
+    /** The client holds nothing that needs closing; {@code http} stays the caller's. */
+    static S3Client s3(S3Settings settings, SdkHttpClient http) {
         S3ClientBuilder builder =
                 configured(S3Client.builder(), settings)
                         .httpClient(http)
