@@ -76,6 +76,10 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
      * Replaces the entire state with one that {@link #save} wrote, perhaps in {@linkplain
      * GroupContext#snapshotVersion another version}. Drop the old state first, or the heap must
      * hold both.
+     *
+     * <p>If this leaves bytes unread, the replica checks that they are only the trailer of a
+     * stream, such as gzip, and refuses the snapshot otherwise. For that it saves the state, and
+     * may load it again.
      */
     protected abstract void load(DataInputStream in) throws IOException;
 
@@ -293,24 +297,33 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
         try (Spool spool = new Spool()) {
             // Reading everything first leaves the state unchanged if the snapshot is damaged.
             in.transferTo(spool);
-            loadAt(position, spool.open());
+            loadAt(position, spool);
         }
     }
 
-    private void loadAt(long position, InputStream saved) throws IOException {
+    private void loadAt(long position, Spool saved) throws IOException {
         lock.lock();
         try {
             beginChange();
-            load(new DataInputStream(saved));
-            if (saved.available() > 0) {
-                throw new IOException(
-                        "load leaves " + saved.available() + " bytes unread that save has written");
-            }
+            new SnapshotLoader(this::load, this::saveNow, this::loadsOlderVersion).load(saved);
             lastApplied = position;
             isBroken = false;
         } finally {
             lock.unlock();
         }
+    }
+
+    private void saveNow(DataOutputStream out) throws IOException {
+        if (this instanceof BackgroundSave background) {
+            background.captureState().save(out);
+        } else {
+            save(out);
+        }
+    }
+
+    private boolean loadsOlderVersion() {
+        GroupContext attached = context;
+        return attached != null && attached.snapshotVersion() < stateMachineVersion();
     }
 
     private void beginChange() {

@@ -110,7 +110,17 @@ public final class Spool extends OutputStream {
 
     /** Reads the bytes from their start. The stream is valid until the spool is closed. */
     public InputStream open() {
-        return new Content();
+        return open(size());
+    }
+
+    /** As {@link #open()}, for the first {@code length} bytes. */
+    public InputStream open(long length) {
+        return new Content(length);
+    }
+
+    /** The number of bytes written. */
+    public long size() {
+        return offsetOf(blocks.size()) + tailBytes;
     }
 
     /** Deletes the file. */
@@ -130,11 +140,15 @@ public final class Spool extends OutputStream {
      * #available} is exact up to 2 GiB, a mark has no limit, and closing has no effect.
      */
     private final class Content extends InputStream {
-        private final long size = offsetOf(blocks.size()) + tailBytes;
+        private final long size;
         private final byte[] buffer = new byte[blocks.isEmpty() ? 0 : BLOCK_BYTES];
         private int buffered = -1;
         private long position;
         private long mark;
+
+        Content(long size) {
+            this.size = size;
+        }
 
         @Override
         public int read() throws IOException {
