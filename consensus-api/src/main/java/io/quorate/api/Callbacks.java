@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -32,6 +33,11 @@ public interface Callbacks {
             run(task, 0);
         }
 
+        /** Creates the future that the application gets for the call. */
+        default <T> CompletableFuture<T> newResult() {
+            return new CompletableFuture<>();
+        }
+
         /**
          * Returns a stage that completes here, as {@code source} does. A caller who completes that
          * stage first, and so gives up, cancels the source.
@@ -41,7 +47,7 @@ public interface Callbacks {
             if (inner.isDone()) {
                 return inner;
             }
-            CompletableFuture<T> outer = new CompletableFuture<>();
+            CompletableFuture<T> outer = newResult();
             inner.whenComplete(
                     (value, failure) ->
                             run(
@@ -62,6 +68,14 @@ public interface Callbacks {
 
     /** The target for a call that the current thread makes now. */
     Target forCall();
+
+    /** The boundary behind which the callbacks run. The replica asks once, while it starts. */
+    default ApplicationCode code() {
+        return ApplicationCode.ofStartingThread();
+    }
+
+    /** Runs a task as a callback if a call has not completed after a delay. */
+    default void onTimeout(CompletableFuture<?> call, Duration delay, Runnable task) {}
 
     /** Why a new call must be refused: earlier callbacks do not keep up. Null if it need not. */
     default @Nullable ConsensusError refusal() {

@@ -1,13 +1,15 @@
 package io.quorate.api;
 
 import io.quorate.api.EngineStatus.Health;
+import io.quorate.api.support.FutureFailure;
+import io.quorate.api.support.TimedJoin;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
@@ -31,7 +33,7 @@ final class ElectionLoop {
     private static final Logger LOG = System.getLogger(Election.class.getName());
     private static final long RETRY_MILLIS = 100;
     private static final long PAUSE_AFTER_FAILURE_MILLIS = 1_000;
-    private static final long HAND_OVER_MILLIS_MAX = 3_000;
+    private static final Duration HAND_OVER_MAX = Duration.ofSeconds(3);
     private static final int REFUSALS_PER_WARNING = 100;
 
     private static final int REFUSALS_BEFORE_WARNING = 10;
@@ -88,6 +90,10 @@ final class ElectionLoop {
         return ended.minimalCompletionStage();
     }
 
+    boolean hasEnded() {
+        return ended.isDone();
+    }
+
     OptionalLong token() {
         Grant held = grant;
         return held != null && !isStopping && resignation.get() == null && leadsIn(held.epoch)
@@ -115,8 +121,10 @@ final class ElectionLoop {
             ended.thenRun(last);
             return;
         }
-        ended.copy().completeOnTimeout(null, STOP_SECONDS_MAX, TimeUnit.SECONDS).join();
-        if (!ended.isDone()) {
+        if (TimedJoin.orElse(
+                ended.thenApply(done -> true), Duration.ofSeconds(STOP_SECONDS_MAX), false)) {
+            threads.awaitExitIfUnused();
+        } else {
             LOG.log(Level.WARNING, name + " closes although a callback has not returned");
         }
         last.run();
@@ -164,7 +172,7 @@ final class ElectionLoop {
             replica.failure()
                     .ifPresent(why -> LOG.log(Level.ERROR, name + " has ended: " + why.message()));
         } finally {
-            ended.complete(null);
+            replica.code().runCallback(() -> ended.complete(null));
             answerResignation(false);
             threads.remove(this);
         }
@@ -258,29 +266,25 @@ final class ElectionLoop {
     /** Runs a callback, and returns whether it succeeded. */
     private boolean call(String which, Runnable callback) {
         try {
-            callback.run();
+            replica.code().runCallback(callback);
             return true;
         } catch (Throwable e) {
             // Catch every failure: if the election ended, the replica would lead while no instance
             // does the leader's work.
-            LOG.log(Level.ERROR, which + " of " + name + " failed", e);
+            LOG.log(Level.ERROR, which + " of " + name + " failed", FutureFailure.of(e));
             return false;
         }
     }
 
     /** Blocks until another replica leads, or the attempt has failed. */
     boolean handOver() {
-        return engine.handOver()
-                .toCompletableFuture()
-                .copy()
-                .completeOnTimeout(false, HAND_OVER_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                .join();
+        return TimedJoin.orElse(engine.handOver(), HAND_OVER_MAX, false);
     }
 
     private void answerResignation(boolean isHandedOver) {
         CompletableFuture<Boolean> asked = resignation.getAndSet(null);
         if (asked != null) {
-            asked.complete(isHandedOver);
+            replica.code().runCallback(() -> asked.complete(isHandedOver));
         }
     }
 }

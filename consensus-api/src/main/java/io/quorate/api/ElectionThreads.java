@@ -1,6 +1,10 @@
 package io.quorate.api;
 
+import io.quorate.api.support.ThreadSet;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -17,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ElectionThreads {
 
     private static final long TICK_MILLIS = 100;
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(1);
 
     /** The usual number of a node's workers, and how many are added when all of them block. */
     private static final int WORKERS = 4;
@@ -26,6 +31,7 @@ final class ElectionThreads {
 
     private final String name;
     private final boolean isShared;
+    private final ThreadSet threads = new ThreadSet();
 
     /** Null while there is no election. Guarded by this. */
     private @Nullable Running running;
@@ -59,6 +65,35 @@ final class ElectionThreads {
         }
     }
 
+    boolean isUnused() {
+        return elections().stream().allMatch(ElectionLoop::hasEnded);
+    }
+
+    /** Lets the elections see that their replicas are closed, and waits for them to end. */
+    void awaitEnd() {
+        List<ElectionLoop> elections = elections();
+        elections.forEach(ElectionLoop::poll);
+        if (!threads.containsCurrent()) {
+            Replica.awaitBriefly(
+                    CompletableFuture.allOf(
+                            elections.stream()
+                                    .map(each -> each.ended().toCompletableFuture())
+                                    .toArray(CompletableFuture<?>[]::new)));
+            awaitExitIfUnused();
+        }
+    }
+
+    /** Waits for the threads to exit, unless an election still uses them. */
+    void awaitExitIfUnused() {
+        if (isUnused() && !threads.containsCurrent()) {
+            threads.awaitExit(EXIT_TIMEOUT);
+        }
+    }
+
+    private synchronized List<ElectionLoop> elections() {
+        return running == null ? List.of() : List.copyOf(running.elections);
+    }
+
     /** Runs a task that may block. */
     synchronized void execute(Runnable task) {
         if (running != null) {
@@ -88,7 +123,7 @@ final class ElectionThreads {
                     task -> {
                         Thread thread = new Thread(task, name);
                         thread.setDaemon(false);
-                        return thread;
+                        return threads.add(thread);
                     };
             timer = new ScheduledThreadPoolExecutor(1, factory);
             timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);

@@ -20,6 +20,7 @@ record PlainGroup(
     }
 
     private static PlainGroup start(ReplicaRuntime.ReplicaPlan plan, OpenParts parts) {
+        ApplicationCode code = ApplicationCode.ofStartingThread();
         EngineFactory factory = plan.engineFactory().orElse(EngineProvider::create);
         Storage storage = parts.add(factory.openStorage(plan.storage(), plan.storageContext()));
         Transport transport =
@@ -27,8 +28,12 @@ record PlainGroup(
         ConsensusEngine engine =
                 parts.add(
                         factory.create(
-                                plan.engine(), plan.context(storage, transport, plan.members())));
-        plan.listeners().forEach(engine::addListener);
+                                plan.engine(),
+                                plan.context(storage, transport, plan.members())
+                                        .withStateMachine(code.wrap(plan.stateMachine()))));
+        for (EngineListener listener : plan.listeners()) {
+            engine.addListener(event -> code.runCallback(() -> listener.onEvent(event)));
+        }
         engine.start();
         NoSessions sessions = new NoSessions(plan.stateMachine());
         sessions.start(engine);

@@ -1,14 +1,16 @@
 package io.quorate.api;
 
 import io.quorate.api.support.OpenParts;
+import io.quorate.api.support.TimedJoin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class Replica implements AutoCloseable {
 
     /** How long {@link #close} waits for the transfer of leadership, and for submitted commands. */
-    private static final int CLOSE_STEP_SECONDS_MAX = 3;
+    private static final Duration CLOSE_STEP_MAX = Duration.ofSeconds(3);
 
     private static final long POLL_MILLIS = 5;
 
@@ -48,12 +50,15 @@ public final class Replica implements AutoCloseable {
     private final StateMachine stateMachine;
     private final OpenParts parts;
     private final Callbacks callbacks;
+    private final ApplicationCode code;
 
     /** Empty without a {@link ReplicaRuntime}, and for a group of a {@link ReplicaNode}. */
     private final Optional<ReplicaRuntime.Gate> gate;
 
     /** The threads of its {@link ReplicaNode}; null for a replica on its own. */
     private volatile @Nullable ElectionThreads electionThreads;
+
+    private final Set<ElectionThreads> ownElectionThreads = ConcurrentHashMap.newKeySet();
 
     Replica(ReplicaRuntime.Group group, StateMachine stateMachine, OpenParts parts) {
         this.group = group;
@@ -63,6 +68,8 @@ public final class Replica implements AutoCloseable {
         this.stateMachine = stateMachine;
         this.parts = parts;
         this.callbacks = group.startCallbacks();
+        this.code = callbacks.code();
+
         this.gate =
                 transport instanceof ReplicaRuntime.Gate found
                         ? Optional.of(found)
@@ -139,7 +146,7 @@ public final class Replica implements AutoCloseable {
         Objects.requireNonNull(command, "command");
         ConsensusError invalid =
                 stateMachine instanceof TypedStateMachine<?, ?> typed
-                        ? typed.problemOf(command)
+                        ? code.get(() -> typed.problemOf(command))
                         : null;
         return invalid == null ? callbacks.refusal() : invalid;
     }
@@ -180,25 +187,37 @@ public final class Replica implements AutoCloseable {
      *
      * @param query reads the state machine, on a callback thread. The query of a {@link
      *     TypedStateMachine} may also run on its apply thread; commands and other queries wait for
-     *     it, so it must not wait for them
-     * @return completes with the query's result, or with a {@link ConsensusException} if the
-     *     replica cannot serve the read now; a retry may succeed
+     *     it, so if it waits for a call of this replica, it fails with an {@link
+     *     IllegalStateException}
+     * @return completes with the query's result or exception, or with a {@link ConsensusException}
+     *     if the replica cannot serve the read now; a retry may succeed
      */
-    public <T> CompletionStage<T> read(Supplier<T> query) {
+    public <T extends @Nullable Object> CompletionStage<T> read(Supplier<T> query) {
         return read(ReadMode.LINEARIZABLE, query);
     }
 
     /**
      * Reads the state machine as {@link #read(Supplier)} does, with the freshness of {@code mode}.
      */
-    public <T> CompletionStage<T> read(ReadMode mode, Supplier<T> query) {
+    public <T extends @Nullable Object> CompletionStage<T> read(ReadMode mode, Supplier<T> query) {
         ConsensusError refusal = callbacks.refusal();
         if (refusal != null) {
             return CompletableFuture.failedStage(refusal.asException());
         }
         Callbacks.Target target = callbacks.forCall();
-        return sessions.read(mode)
-                .thenComposeAsync(readiness -> runQuery(readiness, query), target);
+        CompletableFuture<T> result = target.newResult();
+        sessions.read(mode)
+                .thenComposeAsync(
+                        readiness -> result.isDone() ? result : runQuery(readiness, query), target)
+                .whenComplete(
+                        (value, failure) -> {
+                            if (failure == null) {
+                                result.complete(value);
+                            } else {
+                                result.completeExceptionally(failure);
+                            }
+                        });
+        return result;
     }
 
     private <T> CompletionStage<T> runQuery(ReadResult readiness, Supplier<T> query) {
@@ -209,22 +228,27 @@ public final class Replica implements AutoCloseable {
         BooleanSupplier stillValid = ((ReadResult.Ready) readiness).stillValid();
         CompletionStage<T> queried =
                 stateMachine instanceof TypedStateMachine<?, ?> typed
-                        ? target.deliver(typed.runQuery(() -> whileOpen(query), target))
-                        : CompletableFuture.completedStage(whileOpen(query));
+                        ? target.deliver(
+                                typed.runQuery(() -> code.runLockingQuery(ifOpen(query)), target))
+                        : CompletableFuture.completedStage(code.runQuery(ifOpen(query)));
         // If the lease expired during the query, repeat it as a linearizable read.
         return queried.thenCompose(result -> stillValid.getAsBoolean() ? queried : read(query));
     }
 
     /** The application may have closed its state since the query was queued. */
-    private <T> T whileOpen(Supplier<T> query) {
+    private <T> Supplier<T> ifOpen(Supplier<T> query) {
         if (engine.status().health() == EngineStatus.Health.CLOSED) {
             throw new ConsensusError.Closed().asException();
         }
-        return query.get();
+        return query;
     }
 
     Callbacks callbacks() {
         return callbacks;
+    }
+
+    ApplicationCode code() {
+        return code;
     }
 
     /**
@@ -311,7 +335,13 @@ public final class Replica implements AutoCloseable {
     /** The threads for a new {@link Election}. */
     ElectionThreads electionThreads() {
         ElectionThreads shared = electionThreads;
-        return shared == null ? ElectionThreads.ofReplica(engine.status().node()) : shared;
+        if (shared != null) {
+            return shared;
+        }
+        ElectionThreads own = ElectionThreads.ofReplica(engine.status().node());
+        ownElectionThreads.removeIf(ElectionThreads::isUnused);
+        ownElectionThreads.add(own);
+        return own;
     }
 
     /** The status of the links to all peers. */
@@ -358,20 +388,26 @@ public final class Replica implements AutoCloseable {
      * Transfers leadership if this replica leads, gives submitted commands a moment to complete,
      * and closes the engine, the transport and the storage, in this order. A replica of a {@link
      * ReplicaNode} closes only its engine. Does nothing the second time.
+     *
+     * <p>If a part throws, the others are still closed, and this then throws the first failure.
+     * Afterwards no thread of this replica is left, unless the application's code still runs on it.
      */
     @Override
     public void close() {
+        OpenParts.closeAll(
+                this::finishWork,
+                parts,
+                () -> ownElectionThreads.forEach(ElectionThreads::awaitEnd));
+    }
+
+    private void finishWork() {
         if (parts.areOpen()) {
             awaitBriefly(engine.handOver());
             awaitBriefly(sessions.drain());
         }
-        parts.close();
     }
 
     static void awaitBriefly(CompletionStage<?> step) {
-        step.handle((done, failure) -> true)
-                .toCompletableFuture()
-                .completeOnTimeout(false, CLOSE_STEP_SECONDS_MAX, TimeUnit.SECONDS)
-                .join();
+        TimedJoin.orElse(step.handle((done, failure) -> true), CLOSE_STEP_MAX, false);
     }
 }

@@ -363,7 +363,8 @@ public final class ReplicaNode implements AutoCloseable {
     /**
      * Transfers leadership of the groups that this node leads and that are not asleep, gives
      * submitted commands a moment to complete, and closes all replicas, the transport and the log.
-     * A second call only waits for the first.
+     * A second call only waits for the first. Failures and threads are treated as by {@link
+     * Replica#close}.
      */
     @Override
     public void close() {
@@ -373,15 +374,21 @@ public final class ReplicaNode implements AutoCloseable {
     }
 
     private void closeAll() {
-        adminPort.ifPresent(AdminPortProvider.Port::close);
         List<Open> all = List.copyOf(open.values());
+        OpenParts.closeAll(
+                () -> adminPort.ifPresent(AdminPortProvider.Port::close),
+                () -> finishWork(all),
+                node,
+                () -> OpenParts.closeAll(all.stream().map(Open::parts).toList()),
+                elections::awaitEnd);
+    }
+
+    private static void finishWork(List<Open> all) {
         awaitAll(
                 all.stream()
                         .filter(each -> !each.group.isAsleep())
                         .map(each -> each.group.engine().handOver()));
         awaitAll(all.stream().map(each -> each.group.sessions().drain()));
-        node.close();
-        all.forEach(each -> each.parts.close());
     }
 
     private static void awaitAll(Stream<CompletionStage<?>> steps) {

@@ -32,7 +32,7 @@ final class StateLock {
             try {
                 T value = body.get();
                 return () -> result.complete(value);
-            } catch (RuntimeException | Error e) {
+            } catch (Throwable e) {
                 return () -> result.completeExceptionally(e);
             }
         }
@@ -73,7 +73,7 @@ final class StateLock {
         if (peek() == null && tryLock()) {
             try {
                 return CompletableFuture.completedFuture(body.get());
-            } catch (RuntimeException | Error e) {
+            } catch (Throwable e) {
                 return CompletableFuture.failedFuture(e);
             } finally {
                 unlock();

@@ -28,9 +28,9 @@ final class ThrownExceptions {
     /** Identifies a command without holding on to its bytes. */
     private record Failure(int commandHash, String type) {}
 
-    private final Map<Failure, RuntimeException> latest = new LinkedHashMap<>();
+    private final Map<Failure, Throwable> latest = new LinkedHashMap<>();
 
-    void onCommand(Decision decision, RuntimeException thrown) {
+    void onCommand(Decision decision, Throwable thrown) {
         synchronized (this) {
             Failure failure =
                     new Failure(decision.command().hashCode(), thrown.getClass().getName());
@@ -42,7 +42,7 @@ final class ThrownExceptions {
     /**
      * @param what the command or timer that has thrown
      */
-    static void log(String what, RuntimeException thrown) {
+    static void log(String what, Throwable thrown) {
         if (isDue(thrown, System.nanoTime())) {
             LOG.log(
                     Level.WARNING,
@@ -51,7 +51,7 @@ final class ThrownExceptions {
         }
     }
 
-    static boolean isDue(RuntimeException thrown, long nowNanos) {
+    static boolean isDue(Throwable thrown, long nowNanos) {
         String place = thrown.getClass().getName() + " " + firstOutsideJdk(thrown.getStackTrace());
         synchronized (LOGGED_NANOS) {
             Long last = LOGGED_NANOS.get(place);
@@ -74,7 +74,7 @@ final class ThrownExceptions {
     }
 
     /** What this replica has recently thrown for a command; null if nothing of this type. */
-    synchronized @Nullable RuntimeException of(Bytes command, String type) {
+    synchronized @Nullable Throwable of(Bytes command, String type) {
         return latest.get(new Failure(command.hashCode(), type));
     }
 

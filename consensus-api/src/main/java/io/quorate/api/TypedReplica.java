@@ -1,9 +1,9 @@
 package io.quorate.api;
 
+import io.quorate.api.support.FutureFailure;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TypedReplica<C, R> implements AutoCloseable {
 
-    private static final int CAUSE_SECONDS_MAX = 1;
+    private static final Duration CAUSE_WAIT_MAX = Duration.ofSeconds(1);
 
     private final Replica replica;
     private final TypedStateMachine<C, R> state;
@@ -40,19 +40,20 @@ public final class TypedReplica<C, R> implements AutoCloseable {
     private CompletionStage<R> submit(C command, Function<Bytes, CompletionStage<Bytes>> submit) {
         Bytes encoded;
         try {
-            encoded = state.encodeCommand(command);
+            encoded = replica.code().get(() -> state.encodeCommand(command));
         } catch (RuntimeException e) {
+            Throwable cause = FutureFailure.of(e);
             return CompletableFuture.failedStage(
-                    new ConsensusException(new ConsensusError.Invalid(e.toString()), e));
+                    new ConsensusException(new ConsensusError.Invalid(cause.toString()), cause));
         }
         CompletableFuture<Bytes> submitted = submit.apply(encoded).toCompletableFuture();
-        CompletableFuture<R> result = new CompletableFuture<>();
+        CompletableFuture<R> result = submitted.newIncompleteFuture();
         submitted.whenComplete(
                 (bytes, failure) -> {
                     if (failure == null) {
                         complete(result, encoded, bytes);
                     } else {
-                        fail(result, failure);
+                        FutureFailure.fail(result, failure);
                     }
                 });
         // A caller who gives up completes only the future that it has.
@@ -62,41 +63,31 @@ public final class TypedReplica<C, R> implements AutoCloseable {
 
     private void complete(CompletableFuture<R> result, Bytes command, Bytes encoded) {
         try {
-            result.complete(state.decodeResult(encoded));
+            result.complete(replica.code().get(() -> state.decodeResult(encoded)));
         } catch (CommandFailedException e) {
             failWithCause(result, command, e);
         } catch (RuntimeException | Error e) {
-            fail(result, e);
+            FutureFailure.fail(result, e);
         }
     }
 
     /** The leader's result may arrive before this replica has executed the command itself. */
     private void failWithCause(
             CompletableFuture<R> result, Bytes command, CommandFailedException failure) {
-        RuntimeException known = state.causeOf(command, failure);
-        CompletionStage<@Nullable RuntimeException> found =
-                known == null
-                        ? replica.<@Nullable RuntimeException>read(
-                                        () -> state.causeOf(command, failure))
-                                .toCompletableFuture()
-                                .orTimeout(CAUSE_SECONDS_MAX, TimeUnit.SECONDS)
-                        : CompletableFuture.completedStage(known);
-        replica.callbacks()
-                .forCall()
-                .deliver(found)
-                .whenComplete((cause, unread) -> fail(result, failure.initCause(cause)));
-    }
-
-    /** Wraps the failure as a dependent stage does. */
-    private static void fail(CompletableFuture<?> result, Throwable failure) {
-        result.completeExceptionally(
-                failure instanceof CompletionException
-                        ? failure
-                        : new CompletionException(failure));
+        Throwable known = state.causeOf(command, failure);
+        if (known != null) {
+            FutureFailure.fail(result, failure.initCause(known));
+            return;
+        }
+        CompletableFuture<@Nullable Throwable> found =
+                replica.<@Nullable Throwable>read(() -> state.causeOf(command, failure))
+                        .toCompletableFuture();
+        replica.callbacks().onTimeout(found, CAUSE_WAIT_MAX, () -> found.cancel(false));
+        found.whenComplete((cause, unread) -> FutureFailure.fail(result, failure.initCause(cause)));
     }
 
     /** As {@link Replica#read(Supplier)}. The query must not return a mutable part of the state. */
-    public <T> CompletionStage<T> read(Supplier<T> query) {
+    public <T extends @Nullable Object> CompletionStage<T> read(Supplier<T> query) {
         return replica.read(query);
     }
 

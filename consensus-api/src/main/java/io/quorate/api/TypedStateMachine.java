@@ -59,9 +59,10 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
      * Applies one command. State and result must depend on the commands alone: no clock, randomness
      * or local setting. {@link #groupContext} has the time.
      *
-     * <p>To reject a command, throw a {@link RuntimeException} before changing anything; the caller
-     * gets a {@link CommandFailedException}, and the replica logs the stack trace. An {@link
-     * UncheckedIOException} or an {@link Error} stops the replica instead, since the other replicas
+     * <p>To reject a command, throw an exception before changing anything; the caller gets a {@link
+     * CommandFailedException}, and the replica logs the stack trace. It may be a checked one, as in
+     * Kotlin. An {@link IOException}, an {@link UncheckedIOException}, an {@link
+     * InterruptedException} or an {@link Error} stops the replica instead, since the other replicas
      * may not have failed.
      */
     protected abstract R execute(C command);
@@ -139,9 +140,8 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
             beginChange();
             try {
                 onGroupTimer(name);
-            } catch (UncheckedIOException e) {
-                throw e;
-            } catch (RuntimeException e) {
+            } catch (Throwable e) {
+                ApplicationCode.rethrowIfLocal(e);
                 ThrownExceptions.log("the timer '" + name + "'", e);
             }
             isBroken = false;
@@ -160,7 +160,7 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
     }
 
     /** What {@link #execute} has recently thrown at this replica for a command; null if nothing. */
-    final @Nullable RuntimeException causeOf(Bytes command, CommandFailedException failure) {
+    final @Nullable Throwable causeOf(Bytes command, CommandFailedException failure) {
         return thrown.of(command, failure.type());
     }
 
@@ -169,13 +169,18 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
         C decoded;
         try {
             decoded = commands.decode(command);
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
             return new ConsensusError.Invalid("the state machine cannot decode the command: " + e);
         }
-        return stateMachineVersion() == 0 && versionRequiredBy(decoded) > 0
-                ? new ConsensusError.Invalid(
-                        "the command requires a version, but stateMachineVersion() declares none")
-                : null;
+        try {
+            return stateMachineVersion() == 0 && versionRequiredBy(decoded) > 0
+                    ? new ConsensusError.Invalid(
+                            "the command requires a version, but stateMachineVersion() declares none")
+                    : null;
+        } catch (Exception e) {
+            return new ConsensusError.Invalid(
+                    "the state machine cannot tell which version the command requires: " + e);
+        }
     }
 
     /**
@@ -231,16 +236,15 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
         try {
             checkVersionInUse(command);
             result = execute(command);
-        } catch (UncheckedIOException e) {
-            throw e;
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
+            ApplicationCode.rethrowIfLocal(e);
             thrown.onCommand(decision, e);
             String type = e.getClass().getName();
             return THROWN.concat(Bytes.utf8(type + " " + Objects.toString(e.getMessage(), type)));
         }
         try {
             return result == null ? RETURNED_NULL : RETURNED.concat(results.encode(result));
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
             return NOT_ENCODED.concat(Bytes.utf8(e.toString()));
         }
     }

@@ -37,9 +37,9 @@
  *       {@link SnapshotStore} for each group.
  * </ul>
  *
- * <p>{@link ReplicaRuntime} and {@link AdminPortProvider} connect Quorate's own modules. So do the
- * subpackages {@code session} (deduplication), {@code support} (files) and {@code library}
- * (versions of libraries).
+ * <p>Every call of an application's code passes {@link ApplicationCode}. {@link ReplicaRuntime} and
+ * {@link AdminPortProvider} connect Quorate's own modules. So do the subpackages {@code session}
+ * (deduplication), {@code support} (files and threads) and {@code library} (versions of libraries).
  *
  * <p>The terms are independent of any protocol. A <em>position</em> is an index in a group's
  * sequence of decisions (Raft's log index, a Paxos slot). An <em>epoch</em> numbers a period of

@@ -59,6 +59,21 @@ class ArchitectureTest {
                         "org.jspecify.."));
     }
 
+    /** Its thread never ends, and keeps the class loader of the application that used it first. */
+    @Test
+    void theLibraryLeavesTheJdksTimerAlone() {
+        forbid(
+                in(
+                        "io.quorate.api..",
+                        "io.quorate.runtime..",
+                        "io.quorate.transport..",
+                        "io.quorate.admin..",
+                        "io.quorate.backup..",
+                        "io.quorate.micrometer..",
+                        "io.quorate.spring.."),
+                matching(".*CompletableFuture#(orTimeout|completeOnTimeout|delayedExecutor)"));
+    }
+
     @Test
     void mockUsesTheApiAndTheHostAlone() {
         forbid(

@@ -1,8 +1,11 @@
 package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineListener;
+import io.quorate.api.TypedReplica;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -87,6 +91,68 @@ class CallbacksTest {
         Polling.await(() -> results.stream().allMatch(each -> each.toCompletableFuture().isDone()));
 
         assertThat(group.commandsAt(1)).hasSize(400);
+    }
+
+    @Test
+    void aQueryThatWaitsForItsOwnReplicaFailsWithTheReason() throws IOException {
+        startOne(event -> {});
+        group.start(2, 3);
+        TypedReplica<String, String> typed = group.at(1);
+        List<Supplier<CompletionStage<?>>> calls =
+                List.of(
+                        () -> typed.read(() -> 0),
+                        () -> typed.submit("a").thenApply(String::length),
+                        () -> group.replica(1).admin().snapshot());
+
+        for (Supplier<CompletionStage<?>> call : calls) {
+            assertThatThrownBy(() -> join(typed.read(() -> join(call.get()))))
+                    .hasMessageContaining("must not wait for its own replica")
+                    .hasStackTraceContaining("CallResult.join");
+        }
+        Supplier<?> indirect =
+                () -> CompletableFuture.allOf(typed.read(() -> 0).toCompletableFuture()).join();
+        assertThatThrownBy(() -> join(typed.read(indirect)))
+                .hasMessageContaining("must not wait for its own replica");
+
+        assertThat(join(typed.submit("b"))).isEqualTo("2");
+    }
+
+    @Test
+    void aQueryMayMakeACallWithoutWaitingAndMayWaitForAnotherReplica() throws IOException {
+        startOne(event -> {});
+        group.start(2, 3);
+
+        assertThat(join(join(group.at(1).read(() -> group.at(1).submit("a"))))).isEqualTo("1");
+        assertThat(join(group.at(1).read(() -> group.commandsAt(2)))).containsExactly("a");
+    }
+
+    @Test
+    void theInterruptOfAQueryHitsNothingElse() throws IOException {
+        startOne(event -> {});
+        CompletionStage<Boolean> isInterrupted =
+                group.at(1)
+                        .read(
+                                () -> {
+                                    Thread.currentThread().interrupt();
+                                    return 0;
+                                })
+                        .thenApply(read -> Thread.currentThread().isInterrupted());
+
+        group.start(2, 3);
+
+        assertThat(join(isInterrupted)).isFalse();
+    }
+
+    @Test
+    void callsAtAClosedReplicaStillFail() throws IOException {
+        startOne(event -> {});
+        TypedReplica<String, String> typed = group.at(1);
+        group.stop(1);
+
+        assertThatThrownBy(() -> join(typed.read(() -> 0)))
+                .hasCauseInstanceOf(ConsensusException.class);
+        assertThatThrownBy(() -> join(typed.submit("a")))
+                .hasCauseInstanceOf(ConsensusException.class);
     }
 
     @Test

@@ -19,10 +19,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GuidesTest {
 
     private static final Pattern CODE =
-            Pattern.compile("(?ms)^(?:<!-- (\\S+) -->\\n)?```(?:java|xml|yaml)\\n(.*?)^```\\n");
+            Pattern.compile(
+                    "(?ms)^(?:<!-- (\\S+) -->\\n)?```(?:java|kotlin|xml|yaml)\\n(.*?)^```\\n");
     private static final Pattern COMPILED =
             Pattern.compile(
-                    "examples/\\w+/(pom\\.xml|kubernetes\\.yaml|src/(main|test)/java/.+\\.java|src/main/resources/.+\\.yaml)");
+                    "examples/\\w+/(pom\\.xml|kubernetes\\.yaml|src/(main|test)/java/.+\\.java|src/main/kotlin/.+\\.kt|src/main/resources/.+\\.yaml)");
 
     private static List<Path> guides() throws IOException {
         try (Stream<Path> files = Files.list(Quorate.root().resolve("docs/guides"))) {

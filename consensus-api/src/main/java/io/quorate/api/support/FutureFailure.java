@@ -1,5 +1,6 @@
 package io.quorate.api.support;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
@@ -18,6 +19,14 @@ public final class FutureFailure {
         boolean isWrapper =
                 failure instanceof CompletionException || failure instanceof ExecutionException;
         return isWrapper && cause != null ? of(cause) : failure;
+    }
+
+    /** Fails a future, and wraps the failure as a dependent stage does. */
+    public static void fail(CompletableFuture<?> future, Throwable failure) {
+        future.completeExceptionally(
+                failure instanceof CompletionException
+                        ? failure
+                        : new CompletionException(failure));
     }
 
     /** Unwraps a failure for rethrowing. An {@link Error} is thrown here. */

@@ -1,10 +1,13 @@
 package io.quorate.runtime.digest;
 
+import io.quorate.api.ApplicationCode;
 import io.quorate.api.CanonicalState;
 import io.quorate.api.FileSnapshot;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.api.support.SpoolFolder;
+import io.quorate.runtime.host.Attempt;
 import io.quorate.runtime.host.Lanes;
 import java.io.IOException;
 import java.util.Optional;
@@ -47,6 +50,7 @@ final class StateReader {
         }
     }
 
+    private final ApplicationCode code = ApplicationCode.ofStartingThread();
     private final StateMachine machine;
     private final Lanes lanes;
     private final SpoolFolder spools;
@@ -82,26 +86,25 @@ final class StateReader {
         long startNanos = lanes.nanoTime();
         StateHash hash = new StateHash(machine instanceof CanonicalState);
         CompletableFuture<Reading> result = new CompletableFuture<>();
-        try {
-            if (isClosed) {
-                result.cancel(false);
-            } else if (machine instanceof CanonicalState canonical) {
-                Fingerprint state = hash.of(out -> CanonicalState.write(canonical, out));
-                spent(startNanos, hash.size());
-                result.complete(new Reading(state));
-            } else if (hasFiles) {
-                result.complete(withoutDigest(startNanos));
-            } else {
-                readSnapshot(startNanos, hash, result);
-            }
-        } catch (IOException
-                | RuntimeException
-                | AssertionError
-                | LinkageError
-                | VirtualMachineError e) {
-            result.complete(failed(startNanos, hash, e));
-        }
+        Attempt.run(
+                () -> code.runIo(() -> readNow(startNanos, hash, result)),
+                failure -> result.complete(failed(startNanos, hash, failure)));
         return result;
+    }
+
+    private void readNow(long startNanos, StateHash hash, CompletableFuture<Reading> result)
+            throws IOException {
+        if (isClosed) {
+            result.cancel(false);
+        } else if (machine instanceof CanonicalState canonical) {
+            Fingerprint state = hash.of(out -> CanonicalState.write(canonical, out));
+            spent(startNanos, hash.size());
+            result.complete(new Reading(state));
+        } else if (hasFiles) {
+            result.complete(withoutDigest(startNanos));
+        } else {
+            readSnapshot(startNanos, hash, result);
+        }
     }
 
     private void readSnapshot(long startNanos, StateHash hash, CompletableFuture<Reading> result) {
@@ -130,7 +133,8 @@ final class StateReader {
         cost = new DigestCost(now, now - startNanos, bytes);
     }
 
-    private Reading failed(long startNanos, StateHash hash, Throwable failure) {
+    private Reading failed(long startNanos, StateHash hash, Throwable thrown) {
+        Throwable failure = FutureFailure.of(thrown);
         LOG.warn("the state cannot be read for a digest", failure);
         spent(startNanos, Math.max(hash.size(), Math.max(cost.bytes(), FAILED_BYTES)));
         return new Reading(Optional.empty(), "its state cannot be read: " + failure);
@@ -202,15 +206,17 @@ final class StateReader {
             long startNanos = lanes.nanoTime() - captureNanos;
             try {
                 if (!isOver) {
-                    reading = new Reading(hash.of(snapshot::writeTo));
-                    spent(startNanos, hash.size());
+                    Attempt.run(
+                            () -> {
+                                reading = new Reading(code.getIo(() -> hash.of(snapshot::writeTo)));
+                                spent(startNanos, hash.size());
+                            },
+                            failure ->
+                                    reading =
+                                            hash.isCancelled()
+                                                    ? null
+                                                    : failed(startNanos, hash, failure));
                 }
-            } catch (IOException
-                    | RuntimeException
-                    | AssertionError
-                    | LinkageError
-                    | VirtualMachineError e) {
-                reading = hash.isCancelled() ? null : failed(startNanos, hash, e);
             } finally {
                 endAndUnlock();
             }
@@ -230,11 +236,10 @@ final class StateReader {
         private void end() {
             // A state machine may swallow the failure of a cancelled write, and leave a part.
             Reading whole = hash.isCancelled() ? null : reading;
-            try {
-                snapshot.close();
-            } finally {
-                hashing = null;
-            }
+            Attempt.run(
+                    () -> code.run(snapshot::close),
+                    failure -> LOG.warn("a captured state cannot be closed", failure));
+            hashing = null;
             if (whole == null) {
                 spent(
                         lanes.nanoTime() - Math.max(captureNanos, cost.workNanos()),

@@ -21,8 +21,10 @@ import io.quorate.runtime.backup.ScheduledBackup;
 import io.quorate.runtime.digest.Digests;
 import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.host.CallbackPool;
 import io.quorate.runtime.host.CallbackThreads;
 import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.MemoryBudget;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.poll.Polls;
@@ -58,6 +60,7 @@ public final class Group implements AutoCloseable {
     private final ForwardedOperations operations;
     private final Administration admin;
     private final Optional<Path> backupFolder;
+    private final Optional<CallbackPool> callbackPool;
     private final Optional<ScheduledBackup> scheduled;
     private final Supplier<Optional<String>> history;
     private final List<Supplier<List<Concern>>> concerns = new CopyOnWriteArrayList<>();
@@ -71,6 +74,7 @@ public final class Group implements AutoCloseable {
         this.parts = parts;
         this.context = plan.context;
         this.backupFolder = plan.backupFolder;
+        this.callbackPool = plan.callbackPool;
         this.lanes = parts.add(plan.newLanes("group-" + context.group()));
         this.calls =
                 parts.add(
@@ -218,7 +222,11 @@ public final class Group implements AutoCloseable {
     private synchronized CallbackThreads threads() {
         CallbackThreads present = threads;
         if (present == null) {
-            present = new CallbackThreads(NodeBudget.requestsOf(context, lanes));
+            MemoryBudget memory = NodeBudget.requestsOf(context, lanes);
+            present =
+                    callbackPool
+                            .map(pool -> new CallbackThreads(memory, pool))
+                            .orElseGet(() -> new CallbackThreads(memory));
             threads = present;
         }
         return present;
@@ -311,7 +319,7 @@ public final class Group implements AutoCloseable {
     /** Stops the replica. Does nothing the second time. */
     @Override
     public void close() {
-        parts.close();
-        Optional.ofNullable(threads).ifPresent(CallbackThreads::close);
+        OpenParts.closeAll(
+                parts, () -> Optional.ofNullable(threads).ifPresent(CallbackThreads::close));
     }
 }

@@ -10,6 +10,7 @@ import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.host.CallbackPool;
 import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.host.Lanes;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ public final class GroupBuilder {
     Optional<SubmitLimits> submitLimits = Optional.empty();
     Optional<Path> backupFolder = Optional.empty();
     Optional<Schedule> schedule = Optional.empty();
+    Optional<CallbackPool> callbackPool = Optional.empty();
     Duration digestInterval = DigestInterval.MIN;
     LongSupplier wallMillis = System::currentTimeMillis;
     Function<String, Optional<String>> addressProblem = address -> Optional.empty();
@@ -102,6 +104,12 @@ public final class GroupBuilder {
     /** As {@link io.quorate.api.ReplicaBuilder#digestInterval}, if the group has sessions. */
     public GroupBuilder digestInterval(Duration interval) {
         digestInterval = interval;
+        return this;
+    }
+
+    /** Runs the application's callbacks on the threads of its node. */
+    public GroupBuilder callbackPool(CallbackPool ofNode) {
+        callbackPool = Optional.of(ofNode);
         return this;
     }
 

@@ -6,6 +6,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Decision;
 import io.quorate.api.support.ApplyCost;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.Invariant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -243,7 +244,7 @@ final class ApplyPipeline {
                                 stateMachine.skipTo(batch.upTo());
                             }
                         },
-                        failure -> failed(batch, failure));
+                        failure -> failed(batch, FutureFailure.of(failure)));
         if (done) {
             cost.onBatch(
                     batch.items().size(), beganNanos - queuedNanos, lanes.nanoTime() - beganNanos);

@@ -6,15 +6,21 @@ import java.util.function.Consumer;
 /**
  * Runs a task on a lane, and reports its failure to a callback.
  *
- * <p>It catches everything except a {@link ProcessCrash}: an application's code may throw any
- * error, and any checked exception if it is not written in Java.
+ * <p>It catches everything except a {@link ProcessCrash}, since an application's code may throw any
+ * error. Internal.
+ *
+ * @hidden
  */
-final class Attempt {
+public final class Attempt {
 
     private Attempt() {}
 
-    /** A task that may fail with an I/O error. */
-    interface Action {
+    /**
+     * A task that may fail with an I/O error. Internal.
+     *
+     * @hidden
+     */
+    public interface Action {
         void run() throws IOException;
     }
 
@@ -24,7 +30,7 @@ final class Attempt {
      * @param onFailure receives the exception if the action fails
      * @return whether the action succeeded
      */
-    static boolean run(Action action, Consumer<Throwable> onFailure) {
+    public static boolean run(Action action, Consumer<Throwable> onFailure) {
         try {
             action.run();
             return true;

@@ -3,6 +3,7 @@ package io.quorate.runtime.host;
 import io.quorate.api.Burst;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.SubmitLimits;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.api.support.OverloadDetector;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -133,7 +134,9 @@ final class CallbackLane {
             if (task == null) {
                 break;
             }
-            Attempt.run(task.action::run, failure -> LOG.error("a callback failed", failure));
+            Attempt.run(
+                    task.action::run,
+                    failure -> LOG.error("a callback failed", FutureFailure.of(failure)));
         }
         synchronized (this) {
             if (end.equals(burstEnd)) {

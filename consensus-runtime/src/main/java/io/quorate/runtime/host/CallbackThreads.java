@@ -1,20 +1,21 @@
 package io.quorate.runtime.host;
 
+import io.quorate.api.ApplicationCode;
 import io.quorate.api.Callbacks;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineListener;
-import io.quorate.runtime.support.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Callbacks} of one replica, on threads that the process shares. Thread-safe. Internal.
+ * The {@link Callbacks} of one replica, on the threads of a {@link CallbackPool}. Thread-safe.
+ * Internal.
  *
  * <p>A callback may wait for a call that it makes. So while it runs, the results of its calls do
  * not queue behind it, but take a {@link CallbackLane} of their own.
@@ -27,39 +28,74 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
     private static final int SMALL_BYTES = 1 << 10;
 
     private static final int BLOCKED_THREADS_MAX = 64;
+    private static final Duration BLOCKED_AFTER = Duration.ofMillis(50);
     private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-    /** The lanes bound the threads. A bound here could leave none for an awaited result. */
-    private static final Executor POOL =
-            new WorkerPool(
-                    Integer.MAX_VALUE,
-                    Duration.ofSeconds(1),
-                    DaemonThreads.factory("replica-callbacks", thread -> {}));
-
-    private static final Executor TIMER =
-            CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Runnable::run);
 
     private static final ThreadLocal<@Nullable Callback> CURRENT = new ThreadLocal<>();
 
-    private final CallbackLane results = newLane(BLOCKED_THREADS_MAX);
-    private final List<CallbackLane> lanes = new CopyOnWriteArrayList<>(List.of(results));
+    private final ApplicationCode code = ApplicationCode.ofStartingThread();
+    private final CallbackPool pool;
+    private final boolean ownsPool;
+    private final CallbackLane results;
+    private final List<CallbackLane> lanes = new CopyOnWriteArrayList<>();
     private final MemoryBudget.Share memory;
 
     /** The waiting results that exceed the share of memory. */
     private final AtomicInteger uncounted = new AtomicInteger();
 
+    /** Creates the callbacks of a replica with a pool of its own. */
     public CallbackThreads(MemoryBudget budget) {
-        this.memory = budget.open();
+        this(budget, new CallbackPool(), true);
     }
 
-    private static CallbackLane newLane(int threadsMax) {
-        return new CallbackLane(POOL, TIMER, System::nanoTime, threadsMax);
+    /** Creates the callbacks of a group, on the pool of its node. */
+    public CallbackThreads(MemoryBudget budget, CallbackPool ofNode) {
+        this(budget, ofNode, false);
+    }
+
+    private CallbackThreads(MemoryBudget budget, CallbackPool pool, boolean ownsPool) {
+        this.memory = budget.open();
+        this.pool = pool;
+        this.ownsPool = ownsPool;
+        this.results = newLane(BLOCKED_THREADS_MAX);
+        lanes.add(results);
+    }
+
+    private CallbackLane newLane(int threadsMax) {
+        return new CallbackLane(
+                pool::execute,
+                task -> pool.schedule(BLOCKED_AFTER, task),
+                System::nanoTime,
+                threadsMax);
+    }
+
+    @Override
+    public ApplicationCode code() {
+        return code;
     }
 
     @Override
     public Target forCall() {
         Callback origin = CURRENT.get();
-        return (task, bytes) -> enqueue(origin, task, bytes);
+        return new Target() {
+            @Override
+            public void run(Runnable task, int bytes) {
+                enqueue(origin, task, bytes);
+            }
+
+            @Override
+            public <T> CompletableFuture<T> newResult() {
+                return code.newResult(CallbackThreads.this);
+            }
+        };
+    }
+
+    /** The task passes all lanes, whose callbacks may wait for it. */
+    @Override
+    public void onTimeout(CompletableFuture<?> call, Duration delay, Runnable task) {
+        Future<?> timer =
+                pool.schedule(delay, () -> pool.execute(() -> new Callback(null).run(task)));
+        call.whenComplete((result, failure) -> timer.cancel(false));
     }
 
     private void enqueue(@Nullable Callback origin, Runnable task, int bytes) {
@@ -106,10 +142,13 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        if (ownsPool) {
+            pool.close();
+        }
     }
 
     /** One run of the application's code. */
-    private static final class Callback {
+    private final class Callback {
 
         /** The callback whose call has led to this one, and which may wait for it. */
         private final @Nullable Callback parent;
@@ -124,7 +163,7 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
         void run(Runnable task) {
             CURRENT.set(this);
             try {
-                task.run();
+                code.runCallback(task);
             } finally {
                 hasEnded = true;
                 CURRENT.set(null);

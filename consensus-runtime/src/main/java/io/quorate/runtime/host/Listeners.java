@@ -33,7 +33,7 @@ public final class Listeners {
         for (EngineListener listener : all) {
             try {
                 listener.onEvent(event);
-            } catch (RuntimeException e) {
+            } catch (Exception e) {
                 LOG.error("a listener failed at {}", event, e);
             }
         }

@@ -7,6 +7,7 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.SnapshotStore.Draft;
 import io.quorate.api.StateMachine;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.api.support.Shortage;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.transfer.SnapshotFetcher;
@@ -320,7 +321,7 @@ final class SnapshotReceiver {
                                 restore(stateMachine, store, snapshot);
                             }
                         },
-                        failure -> notInstalled(transfer, failure));
+                        failure -> notInstalled(transfer, FutureFailure.of(failure)));
         if (done) {
             host.onLoop(() -> installed(transfer));
         }
@@ -341,7 +342,7 @@ final class SnapshotReceiver {
         }
     }
 
-    private static ConsensusError why(SnapshotInfo snapshot, Throwable failure) {
+    static ConsensusError why(SnapshotInfo snapshot, Throwable failure) {
         return failure instanceof IOException
                 ? new ConsensusError.StorageFailed(
                         "the snapshot at "

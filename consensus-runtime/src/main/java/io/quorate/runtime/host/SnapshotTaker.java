@@ -8,6 +8,7 @@ import io.quorate.api.SnapshotStore;
 import io.quorate.api.SnapshotStore.Draft;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.api.support.Shortage;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.storage.DiskFullException;
@@ -322,7 +323,8 @@ final class SnapshotTaker {
         done(published.position());
     }
 
-    private void failed(String what, Throwable cause) {
+    private void failed(String what, Throwable failure) {
+        Throwable cause = FutureFailure.of(failure);
         ConsensusError why = errorOf(what, cause);
         busy = false;
         isCapturing = false;

@@ -8,8 +8,10 @@ import io.quorate.api.EngineEvent;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.InvariantViolation;
 import io.quorate.runtime.MessageCodec;
 import io.quorate.runtime.ProtocolCore;
 import java.io.IOException;
@@ -132,6 +134,11 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
                                         + " cannot be read: "
                                         + e.getMessage()),
                         e);
+            } catch (ConsensusException | InvariantViolation e) {
+                throw e;
+            } catch (RuntimeException e) {
+                Throwable cause = FutureFailure.of(e);
+                throw new ConsensusException(SnapshotReceiver.why(snapshot, cause), cause);
             }
         }
         core.restore(snapshot);

@@ -29,7 +29,7 @@
  *   <li>Reports: {@code StatusBoard} publishes health and events, and {@code Counters} has the
  *       host's metrics.
  *   <li>An application's code: {@link CallbackThreads} runs its queries, callbacks and {@link
- *       Listeners}.
+ *       Listeners}, on the threads of a {@link CallbackPool}.
  * </ul>
  */
 @NullMarked

@@ -13,11 +13,13 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Transport;
+import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
+import io.quorate.runtime.host.CallbackPool;
 import io.quorate.runtime.host.HostedReplica;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
@@ -86,6 +88,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                         new NodeBudget(plan.nodeLimits().requestBytesMax()),
                         new GroupChanges(),
                         control,
+                        new CallbackPool(),
                         SharedParts.backupsOf(plan));
         this.settings = new GroupEngineSettings(environment.engines(), plan.engineSettings());
         this.restores = new PendingRestores(node);
@@ -475,20 +478,24 @@ public final class GroupNode implements ReplicaRuntime.Node {
         if (!beginClose()) {
             return;
         }
-        loop.stop();
-        node.control().close();
-        loop.close();
+        OpenParts.closeAll(
+                loop::stop,
+                node.control(),
+                loop::close,
+                this::closeGroups,
+                () -> node.backups().ifPresent(BackupScheduler::close),
+                repair::close,
+                node.transport(),
+                node.storage()::close,
+                node.environment().lanes()::close,
+                node.callbacks());
+    }
+
+    private void closeGroups() {
         failRepairs(new ConsensusError.Closed());
         open.values().forEach(group -> group.host().replica().ifPresent(HostedReplica::beginClose));
-        try {
-            List.copyOf(open.values()).forEach(HostedGroup::closeAndWait);
-        } finally {
-            node.backups().ifPresent(BackupScheduler::close);
-            repair.close();
-            node.transport().close();
-            node.storage().close();
-            node.environment().lanes().close();
-        }
+        OpenParts.closeAll(
+                open.values().stream().<AutoCloseable>map(group -> group::closeAndWait).toList());
     }
 
     /**

@@ -116,6 +116,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
         String incarnation = storage.incarnation().toString();
         return builder.sessions(node.plan().submitLimits())
                 .digestInterval(node.plan().digestInterval())
+                .callbackPool(node.callbacks())
                 .backups(node.plan().folder())
                 .scheduledBackups(
                         node.backups(),

@@ -8,6 +8,7 @@ import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSchedulerProvider;
+import io.quorate.runtime.host.CallbackPool;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.storage.SharedStorage;
@@ -29,6 +30,7 @@ record SharedParts(
         NodeBudget budget,
         GroupChanges changes,
         Lanes control,
+        CallbackPool callbacks,
         Optional<BackupScheduler> backups) {
 
     static Optional<BackupScheduler> backupsOf(ReplicaRuntime.NodePlan plan) {

@@ -1,5 +1,6 @@
 package io.quorate.runtime.session;
 
+import io.quorate.api.ApplicationCode;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
@@ -52,6 +53,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
             ReadRetries reads,
             Versioning versioning) {}
 
+    private final ApplicationCode code = ApplicationCode.ofStartingThread();
     private final EngineContext context;
     private final SubmitLimits limits;
     private final Lanes lanes;
@@ -86,7 +88,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         StateMachine state = context.stateMachine();
         SessionRows rows = new SessionRows(state instanceof DurableStateMachine);
         PositionMarker marker = PositionMarker.firstSession(context);
-        long applied = state.lastApplied();
+        long applied = code.get(state::lastApplied);
         this.lacksRows = applied > 0 && !(state instanceof DurableStateMachine);
         this.context = context;
         this.limits = limits;
@@ -118,7 +120,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         lacksRows,
                         firstBlank::isSet);
         rememberOrder();
-        this.stateMachine = wrap(state, rows, deduplicator, marker::set);
+        this.stateMachine = code.wrap(code.get(() -> wrap(state, rows, deduplicator, marker::set)));
 
         if (applied > 0) {
             deduplicator.onPlainCommands();

@@ -1,5 +1,6 @@
 package io.quorate.runtime.session;
 
+import io.quorate.api.ApplicationCode;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -8,6 +9,7 @@ import io.quorate.api.GroupContext;
 import io.quorate.api.StateMachine;
 import io.quorate.api.VersionedStateMachine;
 import io.quorate.api.support.CommandBoundary;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.session.TimerTable.Timer;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,6 +51,7 @@ final class ReplicatedContext implements GroupContext {
         void run() throws IOException;
     }
 
+    private final ApplicationCode code = ApplicationCode.ofStartingThread();
     private final StateMachine state;
     private final StateVersion own;
     private final SessionRows rows;
@@ -73,7 +76,7 @@ final class ReplicatedContext implements GroupContext {
 
     ReplicatedContext(StateMachine state, SessionRows rows, LongSupplier timeMillis) {
         this.state = state;
-        this.own = StateVersion.of(state);
+        this.own = code.get(() -> StateVersion.of(state));
         this.rows = rows;
         this.timeMillis = timeMillis;
         this.timers = new TimerTable(rows);
@@ -112,13 +115,15 @@ final class ReplicatedContext implements GroupContext {
             return 0;
         }
         try {
-            return Math.max(0, ((VersionedStateMachine) state).requiredVersionOf(command));
+            return Math.max(
+                    0, code.get(() -> ((VersionedStateMachine) state).requiredVersionOf(command)));
         } catch (RuntimeException e) {
+            Throwable cause = FutureFailure.of(e);
             throw new ConsensusException(
                     new ConsensusError.Invalid(
                             "the state machine cannot tell which version the command requires: "
-                                    + e),
-                    e);
+                                    + cause),
+                    cause);
         }
     }
 

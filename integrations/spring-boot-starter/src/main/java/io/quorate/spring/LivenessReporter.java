@@ -26,9 +26,7 @@ final class LivenessReporter implements ApplicationListener<ApplicationReadyEven
         CompletableFuture<ConsensusError> failure = new CompletableFuture<>();
         replica.engine().addListener(event -> replica.failure().ifPresent(failure::complete));
         replica.failure().ifPresent(failure::complete);
-        // Publish on another thread: the application's listeners may block, and the engine's thread
-        // must not.
-        failure.thenAcceptAsync(
+        failure.thenAccept(
                 why ->
                         AvailabilityChangeEvent.publish(
                                 ready.getApplicationContext(), why, LivenessState.BROKEN));

@@ -1,0 +1,193 @@
+package io.quorate.api;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The boundary between a replica and its application. Every call of the application's code passes
+ * it: the state machine, codecs, queries, callbacks, listeners and elections. Thread-safe.
+ * Internal.
+ *
+ * <p>Invariants: the code runs with the context class loader that the replica was started with. A
+ * checked exception that its method does not declare, as Kotlin and Scala throw them, comes out as
+ * the cause of a {@link CompletionException}. So callers can rely on Java's rules, and a future
+ * that fails with it shows the original.
+ *
+ * @hidden
+ */
+public final class ApplicationCode {
+
+    /**
+     * Code that reads or writes a snapshot. Internal.
+     *
+     * @hidden
+     */
+    public interface IoSupplier<T> {
+        T get() throws IOException;
+    }
+
+    /**
+     * As {@link IoSupplier}, without a result. Internal.
+     *
+     * @hidden
+     */
+    public interface IoRunnable {
+        void run() throws IOException;
+    }
+
+    private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
+    /** The query that has locked the replica's state; null if none has. */
+    private volatile @Nullable LockingQuery lockingQuery;
+
+    /** One run of a query, during which the replica applies no command and serves no read. */
+    static final class LockingQuery {
+        private final Thread thread = Thread.currentThread();
+
+        boolean isWaiting() {
+            Thread.State state = thread.getState();
+            return state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
+        }
+    }
+
+    private ApplicationCode() {}
+
+    /** The boundary of the replica that the current thread is starting. */
+    public static ApplicationCode ofStartingThread() {
+        return new ApplicationCode();
+    }
+
+    /**
+     * Throws what a command or a timer has thrown if it may be the trouble of one machine. That
+     * stops the replica, since the others may have applied the command. Anything else is a
+     * rejection.
+     */
+    static void rethrowIfLocal(Throwable thrown) {
+        if (thrown instanceof Error
+                || thrown instanceof IOException
+                || thrown instanceof UncheckedIOException
+                || thrown instanceof InterruptedException) {
+            throw unchecked(thrown);
+        }
+    }
+
+    private static RuntimeException unchecked(Throwable thrown) {
+        if (thrown instanceof Error error) {
+            throw error;
+        }
+        return thrown instanceof RuntimeException known ? known : new CompletionException(thrown);
+    }
+
+    /** The state machine with all its calls, and those of its snapshots, behind this boundary. */
+    public StateMachine wrap(StateMachine state) {
+        return new ApplicationStateMachine(state, this);
+    }
+
+    public <T> T get(Supplier<T> code) {
+        ClassLoader outer = enter();
+        try {
+            return code.get();
+        } catch (Throwable e) {
+            throw unchecked(e);
+        } finally {
+            setLoader(outer);
+        }
+    }
+
+    public void run(Runnable code) {
+        get(
+                () -> {
+                    code.run();
+                    return true;
+                });
+    }
+
+    public void runIo(IoRunnable code) throws IOException {
+        getIo(
+                () -> {
+                    code.run();
+                    return true;
+                });
+    }
+
+    public <T> T getIo(IoSupplier<T> code) throws IOException {
+        ClassLoader outer = enter();
+        try {
+            return code.get();
+        } catch (IOException e) {
+            throw e;
+        } catch (Throwable e) {
+            throw unchecked(e);
+        } finally {
+            setLoader(outer);
+        }
+    }
+
+    /** Runs a callback or a listener, as {@link #runQuery} does. */
+    public void runCallback(Runnable callback) {
+        runQuery(
+                () -> {
+                    callback.run();
+                    return true;
+                });
+    }
+
+    /**
+     * Runs a query. An interrupt that it leaves behind is cleared, since it would hit whatever runs
+     * next on the replica's thread.
+     */
+    <T> T runQuery(Supplier<T> query) {
+        boolean wasInterrupted = Thread.currentThread().isInterrupted();
+        try {
+            return get(query);
+        } finally {
+            if (!wasInterrupted) {
+                Thread.interrupted();
+            }
+        }
+    }
+
+    /** As {@link #runQuery}, while the caller holds the lock of the state. */
+    <T> T runLockingQuery(Supplier<T> query) {
+        lockingQuery = new LockingQuery();
+        try {
+            return runQuery(query);
+        } finally {
+            lockingQuery = null;
+        }
+    }
+
+    /** The query that has locked the state, if the current thread runs it; else null. */
+    @Nullable LockingQuery currentQuery() {
+        LockingQuery running = lockingQuery;
+        return running != null && running.thread.equals(Thread.currentThread()) ? running : null;
+    }
+
+    boolean isRunning(LockingQuery query) {
+        return query.equals(lockingQuery);
+    }
+
+    /** A future for the result of a call of the replica; see {@link CallResult}. */
+    public <T> CompletableFuture<T> newResult(Callbacks callbacks) {
+        return CallResult.of(this, callbacks);
+    }
+
+    private @Nullable ClassLoader enter() {
+        ClassLoader outer = Thread.currentThread().getContextClassLoader();
+        setLoader(loader);
+        return outer;
+    }
+
+    // The identity of the loader matters, not its contents.
+    @SuppressWarnings("ReferenceEquality")
+    private static void setLoader(@Nullable ClassLoader wanted) {
+        Thread thread = Thread.currentThread();
+        if (thread.getContextClassLoader() != wanted) {
+            thread.setContextClassLoader(wanted);
+        }
+    }
+}
