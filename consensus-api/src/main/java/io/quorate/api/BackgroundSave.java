@@ -20,8 +20,8 @@ public interface BackgroundSave {
     interface View {
 
         /**
-         * Writes the entire state, as {@code load} reads it. It runs on another thread than
-         * commands, and not at all if the replica no longer needs the view.
+         * Writes the entire state, as {@code load} reads it. It runs beside commands, and not at
+         * all if the replica no longer needs the view.
          */
         void save(DataOutputStream out) throws IOException;
     }

@@ -2,10 +2,13 @@ package io.quorate.api;
 
 import io.quorate.api.support.Spool;
 import java.io.DataInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Reader;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -18,7 +21,8 @@ import java.util.function.BooleanSupplier;
  *   <li>If the new copy begins with the bytes that were read, it must end like the snapshot too,
  *       since a trailer depends only on what precedes it.
  *   <li>Otherwise equal states have different bytes, as with a hash table or a random key. The
- *       unread bytes then count as a trailer if the copy has one too: it loads without its end.
+ *       unread bytes then count as a trailer if {@code load} reads through such a stream, and the
+ *       copy has a trailer too: it loads without its end.
  * </ol>
  */
 final class SnapshotLoader {
@@ -68,7 +72,11 @@ final class SnapshotLoader {
         if (!isOfOlderVersion.getAsBoolean()) {
             // Half, since the length of a trailer may vary by a few bytes.
             requireLoads(copy.open(Math.max(0, copy.size() - (unread + 1L) / 2)), unread);
-            load.load(new DataInputStream(snapshot.open()));
+        }
+        WatchedStream again = new WatchedStream(snapshot.open(), unread);
+        load.load(new DataInputStream(again));
+        if (!again.isWrapped) {
+            throw dropsFields(unread);
         }
         LOG.log(
                 Level.WARNING,
@@ -106,6 +114,54 @@ final class SnapshotLoader {
                 return equal + Math.max(0, mismatch);
             }
             equal += block.length;
+        }
+    }
+
+    /** Notes whether its last bytes are read by a stream that the application has put around it. */
+    private static final class WatchedStream extends FilterInputStream {
+        private static final Set<Class<?>> TRANSPARENT =
+                Set.of(
+                        WatchedStream.class,
+                        InputStream.class,
+                        FilterInputStream.class,
+                        DataInputStream.class);
+
+        private final int unread;
+        private boolean isWrapped;
+
+        WatchedStream(InputStream in, int unread) {
+            super(in);
+            this.unread = unread;
+        }
+
+        @Override
+        public int read() throws IOException {
+            return watched(in.read());
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            return watched(in.read(target, offset, length));
+        }
+
+        private int watched(int result) throws IOException {
+            if (in.available() == unread) {
+                isWrapped |=
+                        StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                                .walk(
+                                        frames ->
+                                                frames.map(
+                                                                StackWalker.StackFrame
+                                                                        ::getDeclaringClass)
+                                                        .anyMatch(WatchedStream::isWrapper));
+            }
+            return result;
+        }
+
+        private static boolean isWrapper(Class<?> caller) {
+            return (InputStream.class.isAssignableFrom(caller)
+                            || Reader.class.isAssignableFrom(caller))
+                    && !TRANSPARENT.contains(caller);
         }
     }
 }

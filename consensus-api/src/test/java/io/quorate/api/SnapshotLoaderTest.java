@@ -41,6 +41,19 @@ class SnapshotLoaderTest {
     private static final Format PLAIN = new Format(out -> out, in -> in);
     private static final Format GZIP = new Format(GZIPOutputStream::new, GZIPInputStream::new);
 
+    private static final Format ZIP =
+            new Format(
+                    out -> {
+                        ZipOutputStream zip = new ZipOutputStream(out);
+                        zip.putNextEntry(new ZipEntry("state"));
+                        return zip;
+                    },
+                    in -> {
+                        ZipInputStream zip = new ZipInputStream(in);
+                        zip.getNextEntry();
+                        return zip;
+                    });
+
     private final Random random = new Random(1);
 
     /** A set of names, which a shuffling one saves in another order each time. */
@@ -99,19 +112,7 @@ class SnapshotLoaderTest {
                                 GZIPOutputStream::new,
                                 in -> new GZIPInputStream(new BufferedInputStream(in, 64)))),
                 Named.of("zlib", new Format(DeflaterOutputStream::new, InflaterInputStream::new)),
-                Named.of(
-                        "ZIP",
-                        new Format(
-                                out -> {
-                                    ZipOutputStream zip = new ZipOutputStream(out);
-                                    zip.putNextEntry(new ZipEntry("state"));
-                                    return zip;
-                                },
-                                in -> {
-                                    ZipInputStream zip = new ZipInputStream(in);
-                                    zip.getNextEntry();
-                                    return zip;
-                                })),
+                Named.of("ZIP", ZIP),
                 Named.of(
                         "gzip in Base64",
                         new Format(
@@ -170,12 +171,21 @@ class SnapshotLoaderTest {
 
     @Test
     void theLoadForAnOlderVersionIsNeverGivenTheNewForm() throws IOException {
-        Names older = new Names(PLAIN, false, 20);
-        older.furtherField = new byte[] {7};
-        Names newer = new Names(new Format(GZIPOutputStream::new, in -> in), false, 0);
-
+        Names older = new Names(ZIP, false, 20);
+        Names newer = new Names(new Format(GZIPOutputStream::new, ZIP.in), false, 0);
         newer.loadFrom(older, true);
-
         assertThat(newer.names).isEqualTo(older.names);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPlainStreamHasNoTrailer(boolean isOlder) {
+        Names writer = new Names(PLAIN, true, 20);
+        writer.furtherField = new byte[8];
+        Names forgetful = new Names(PLAIN, true, 0);
+        forgetful.furtherField = new byte[8];
+
+        assertThatThrownBy(() -> forgetful.loadFrom(writer, isOlder))
+                .hasMessageContaining("8 bytes unread");
     }
 }

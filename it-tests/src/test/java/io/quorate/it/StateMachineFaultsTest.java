@@ -14,15 +14,18 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Decision;
 import io.quorate.api.DurableStateMachine;
 import io.quorate.api.Election;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
+import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TypedStateMachine;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
@@ -32,6 +35,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,6 +114,72 @@ class StateMachineFaultsTest {
             states.get(0).canSave = true;
             await("a retry", () -> !concernsOf(group.replica(1)).contains("snapshot-failure"));
         }
+    }
+
+    @Test
+    void aPlainStateMachineMayCloseTheStreamsOfItsSnapshots() throws IOException {
+        try (ReplicaGroup group =
+                new ReplicaGroup(folder, "raft", "inmemory", builder -> builder)) {
+            List<Member> alone = group.members().subList(0, 1);
+            group.start(1, new Gzipped(), alone);
+            join(group.replica(1).submit(COMMAND));
+            long position = join(group.replica(1).admin().snapshot());
+            group.stop(1);
+
+            Gzipped restarted = new Gzipped();
+            group.start(1, restarted, alone);
+
+            assertThat(restarted.restored).isEqualTo("up to " + position);
+        }
+    }
+
+    /** Its state is its position. */
+    private static final class Gzipped implements StateMachine {
+        private volatile long position;
+        volatile String restored = "";
+
+        @Override
+        public long lastApplied() {
+            return position;
+        }
+
+        @Override
+        public List<Bytes> apply(List<Decision> decisions) {
+            position = decisions.get(decisions.size() - 1).position();
+            return Collections.nCopies(decisions.size(), Bytes.EMPTY);
+        }
+
+        @Override
+        public StateSnapshot prepareSnapshot() {
+            long captured = position;
+            return new StateSnapshot() {
+                @Override
+                public long position() {
+                    return captured;
+                }
+
+                @Override
+                public void writeTo(OutputStream out) throws IOException {
+                    try (DataOutputStream data = new DataOutputStream(new GZIPOutputStream(out))) {
+                        data.writeUTF("up to " + captured);
+                    }
+                }
+
+                @Override
+                public void close() {}
+            };
+        }
+
+        @Override
+        public void restore(long to, InputStream in) throws IOException {
+            try (DataInputStream data = new DataInputStream(new GZIPInputStream(in))) {
+                restored = data.readUTF();
+            }
+            position = to;
+        }
+
+        @Override
+        public void close() {}
     }
 
     /** The groups run side by side, one with each engine, since each step takes seconds. */

@@ -27,6 +27,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -251,6 +254,43 @@ class StateMachineCheckTest {
         assertThatThrownBy(() -> check(Forgetful::new))
                 .hasMessageContaining("does not restore")
                 .hasMessageContaining("field 'lastPage'");
+    }
+
+    @Test
+    void aFieldThatLoadLeavesUnreadIsFoundButATrailerIsNoFault() {
+        class Zipped extends Visits {
+            @Override
+            protected void save(DataOutputStream out) throws IOException {
+                try (ZipOutputStream zip = new ZipOutputStream(out)) {
+                    zip.putNextEntry(new ZipEntry("visits"));
+                    super.save(new DataOutputStream(zip));
+                }
+            }
+
+            @Override
+            protected void load(DataInputStream in) throws IOException {
+                ZipInputStream zip = new ZipInputStream(in);
+                zip.getNextEntry();
+                super.load(new DataInputStream(zip));
+            }
+        }
+        class HalfLoaded extends Visits {
+            long lengths;
+
+            @Override
+            protected Long execute(String page) {
+                lengths += page.length();
+                return super.execute(page);
+            }
+
+            @Override
+            protected void save(DataOutputStream out) throws IOException {
+                super.save(out);
+                out.writeLong(lengths);
+            }
+        }
+        check(Zipped::new);
+        assertThatThrownBy(() -> check(HalfLoaded::new)).hasMessageContaining("8 bytes unread");
     }
 
     @Test
