@@ -75,13 +75,14 @@ public final class Providers<P extends Provider> {
      */
     public static <S> Stream<S> services(Class<S> type) {
         Providers.class.getModule().addUses(type);
-        Map<Class<?>, ServiceLoader.Provider<?>> found = new LinkedHashMap<>();
+        // By name: a loader that reloads an application has its own copies of the same classes.
+        Map<String, ServiceLoader.Provider<?>> found = new LinkedHashMap<>();
         ClassLoader context = Thread.currentThread().getContextClassLoader();
         if (mayAdd(context, type)) {
             ServiceLoader.load(type, context).stream()
-                    .forEach(each -> found.put(each.type(), each));
+                    .forEach(each -> found.put(each.type().getName(), each));
         }
-        CLASSES.get(type).forEach(each -> found.putIfAbsent(each.type(), each));
+        CLASSES.get(type).forEach(each -> found.putIfAbsent(each.type().getName(), each));
         return found.values().stream().map(each -> type.cast(each.get()));
     }
 

@@ -61,6 +61,29 @@ class ProvidersTest {
                 .hasMessageContaining("LOUD");
     }
 
+    @Test
+    void aLoaderThatReloadsAProviderReplacesIt() throws IOException {
+        URL classes = FileArchive.class.getProtectionDomain().getCodeSource().getLocation();
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        try (URLClassLoader reloading =
+                new URLClassLoader(new URL[] {classes}, before) {
+                    @Override
+                    public Class<?> loadClass(String name) throws ClassNotFoundException {
+                        return name.equals(FileArchive.class.getName())
+                                ? findClass(name)
+                                : super.loadClass(name);
+                    }
+                }) {
+            thread.setContextClassLoader(reloading);
+            assertThat(Providers.checkpointFormats().all())
+                    .extracting(format -> format.getClass().getClassLoader())
+                    .containsExactly(reloading);
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+
     private Providers<Thing> load(Class<?>... classes) throws IOException {
         Path services = Files.createDirectories(directory.resolve("META-INF/services"));
         StringBuilder names = new StringBuilder();
