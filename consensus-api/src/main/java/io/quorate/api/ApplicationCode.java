@@ -56,7 +56,10 @@ public final class ApplicationCode {
 
     private ApplicationCode() {}
 
-    /** The boundary of the replica that the current thread is starting. */
+    /**
+     * A boundary for the replica that the current thread is starting. Each of its parts may have
+     * one; queries and their futures must share that of {@link Callbacks#code}.
+     */
     public static ApplicationCode ofStartingThread() {
         return new ApplicationCode();
     }
@@ -75,10 +78,15 @@ public final class ApplicationCode {
         }
     }
 
-    private static RuntimeException unchecked(Throwable thrown) {
+    /** Throws an {@link Error}. Any other throwable counts as an exception, whatever it extends. */
+    static void rethrowIfError(Throwable thrown) {
         if (thrown instanceof Error error) {
             throw error;
         }
+    }
+
+    private static RuntimeException unchecked(Throwable thrown) {
+        rethrowIfError(thrown);
         return thrown instanceof RuntimeException known ? known : new CompletionException(thrown);
     }
 

@@ -43,11 +43,16 @@ public interface Callbacks {
          * stage first, and so gives up, cancels the source.
          */
         default <T> CompletionStage<T> deliver(CompletionStage<T> source) {
+            return deliver(source, newResult());
+        }
+
+        /** As {@link #deliver(CompletionStage)}, through the given future. */
+        default <T> CompletionStage<T> deliver(
+                CompletionStage<T> source, CompletableFuture<T> outer) {
             CompletableFuture<T> inner = source.toCompletableFuture();
             if (inner.isDone()) {
                 return inner;
             }
-            CompletableFuture<T> outer = newResult();
             inner.whenComplete(
                     (value, failure) ->
                             run(

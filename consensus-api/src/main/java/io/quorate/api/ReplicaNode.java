@@ -368,19 +368,19 @@ public final class ReplicaNode implements AutoCloseable {
      */
     @Override
     public void close() {
-        synchronized (closeLock) {
-            closeAll();
-        }
+        // An election's callback may close the node too, so it is awaited outside the lock.
+        OpenParts.closeAll(this::closeAll, elections::awaitEnd);
     }
 
     private void closeAll() {
-        List<Open> all = List.copyOf(open.values());
-        OpenParts.closeAll(
-                () -> adminPort.ifPresent(AdminPortProvider.Port::close),
-                () -> finishWork(all),
-                node,
-                () -> OpenParts.closeAll(all.stream().map(Open::parts).toList()),
-                elections::awaitEnd);
+        synchronized (closeLock) {
+            List<Open> all = List.copyOf(open.values());
+            OpenParts.closeAll(
+                    () -> adminPort.ifPresent(AdminPortProvider.Port::close),
+                    () -> finishWork(all),
+                    node,
+                    () -> OpenParts.closeAll(all.stream().map(Open::parts).toList()));
+        }
     }
 
     private static void finishWork(List<Open> all) {

@@ -101,13 +101,16 @@ final class StateLock {
         }
         List<Runnable> completions = new ArrayList<>();
         long end = System.nanoTime() + TURN_NANOS;
-        for (Query<?> next = poll();
-                next != null;
-                next = System.nanoTime() - end < 0 ? poll() : null) {
-            completions.add(next.run());
+        try {
+            for (Query<?> next = poll();
+                    next != null;
+                    next = System.nanoTime() - end < 0 ? poll() : null) {
+                completions.add(next.run());
+            }
+            refuseExcess(completions);
+        } finally {
+            permit.release();
         }
-        refuseExcess(completions);
-        permit.release();
         Query<?> left = peek();
         if (left != null) {
             left.executor.execute(this::runQueries);

@@ -169,7 +169,8 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
         C decoded;
         try {
             decoded = commands.decode(command);
-        } catch (Exception e) {
+        } catch (Throwable e) {
+            ApplicationCode.rethrowIfError(e);
             return new ConsensusError.Invalid("the state machine cannot decode the command: " + e);
         }
         try {
@@ -177,7 +178,8 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
                     ? new ConsensusError.Invalid(
                             "the command requires a version, but stateMachineVersion() declares none")
                     : null;
-        } catch (Exception e) {
+        } catch (Throwable e) {
+            ApplicationCode.rethrowIfError(e);
             return new ConsensusError.Invalid(
                     "the state machine cannot tell which version the command requires: " + e);
         }
@@ -244,7 +246,8 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
         }
         try {
             return result == null ? RETURNED_NULL : RETURNED.concat(results.encode(result));
-        } catch (Exception e) {
+        } catch (Throwable e) {
+            ApplicationCode.rethrowIfError(e);
             return NOT_ENCODED.concat(Bytes.utf8(e.toString()));
         }
     }

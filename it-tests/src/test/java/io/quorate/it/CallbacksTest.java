@@ -123,6 +123,8 @@ class CallbacksTest {
         group.start(2, 3);
 
         assertThat(join(join(group.at(1).read(() -> group.at(1).submit("a"))))).isEqualTo("1");
+        assertThat(join(group.at(1).read(() -> join(group.replica(1).admin().members()))).members())
+                .hasSize(3);
         assertThat(join(group.at(1).read(() -> group.commandsAt(2)))).containsExactly("a");
     }
 

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.assertj.core.util.introspection.PropertyOrFieldSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -49,7 +51,7 @@ class FaultTableTest {
     /** The throwables of each column of the table. */
     private static final List<List<Function<String, Throwable>>> COLUMNS =
             List.of(
-                    List.of(IllegalStateException::new, Exception::new),
+                    List.of(IllegalStateException::new, Exception::new, Throwable::new),
                     List.of(
                             FileNotFoundException::new,
                             text -> new UncheckedIOException(text, new IOException()),
@@ -201,17 +203,23 @@ class FaultTableTest {
 
     /** A first query holds the lock, so the second is queued, and runs when the lock is free. */
     private String waitingQuery() {
-        Replica replica = start(new FaultyCode.Typed(fault));
+        FaultyCode.Typed state = new FaultyCode.Typed(fault);
+        Replica replica = start(state);
         fault.arm("query");
         CompletableFuture<Boolean> isLocked = new CompletableFuture<>();
         CompletableFuture<Boolean> isQueued = new CompletableFuture<>();
         replica.read(() -> isLocked.complete(true) && isQueued.join());
         isLocked.join();
         CompletionStage<?> second = replica.read(() -> fault.at("query"));
-        // This result queues behind the second query, for a callback thread.
-        join(replica.admin().members());
+        await("the queued query", () -> hasQueuedQuery(state));
         isQueued.complete(true);
         return effectOn(second, replica);
+    }
+
+    private static boolean hasQueuedQuery(FaultyCode.Typed state) {
+        return !((Collection<?>)
+                        PropertyOrFieldSupport.EXTRACTION.getValueOf("lock.queries", state))
+                .isEmpty();
     }
 
     private String snapshot(StateMachine state) {

@@ -4,6 +4,7 @@ import static io.quorate.it.NodeCluster.join;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.util.internal.InternalThreadLocalMap;
 import io.quorate.api.Bytes;
 import io.quorate.api.Election;
 import io.quorate.api.Member;
@@ -60,6 +61,9 @@ public final class Plugin {
             }
             plugin.use(replicas, isNode ? "/groups/0/cluster" : "/cluster");
         }
+        assertThat(InternalThreadLocalMap.getIfSet())
+                .as("what Netty leaves on the host's thread")
+                .isNull();
     }
 
     private Replica replica(int id) throws IOException {

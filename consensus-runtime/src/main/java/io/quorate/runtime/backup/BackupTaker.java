@@ -8,10 +8,10 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.support.Shortage;
+import io.quorate.api.support.ThreadSet;
 import io.quorate.runtime.generation.ChangeStep;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.storage.SpareSpace;
-import io.quorate.runtime.support.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -121,7 +121,7 @@ public final class BackupTaker {
      * @param local as for {@link #take(boolean)}
      * @return completes with the backup's position
      */
-    public CompletionStage<Long> save(Path file, boolean local) {
+    public CompletionStage<Long> save(Path file, boolean local, ThreadSet threads) {
         CompletableFuture<Long> saved = new CompletableFuture<>();
         Runnable task =
                 () -> {
@@ -131,7 +131,7 @@ public final class BackupTaker {
                         saved.completeExceptionally(e);
                     }
                 };
-        DaemonThreads.create("backup-" + origin.node(), task).start();
+        threads.factory("backup-" + origin.node()).newThread(task).start();
         return saved;
     }
 

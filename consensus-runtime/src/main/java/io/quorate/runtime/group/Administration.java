@@ -51,7 +51,12 @@ final class Administration implements GroupAdmin {
 
     @Override
     public CompletionStage<Membership> members() {
-        return deliver(operations.view().thenApply(GroupView::membership));
+        // A plain future, for which a query may wait: this needs no state.
+        return group.callbacks()
+                .forCall()
+                .deliver(
+                        operations.view().thenApply(GroupView::membership),
+                        new CompletableFuture<>());
     }
 
     @Override
@@ -249,14 +254,12 @@ final class Administration implements GroupAdmin {
 
     @Override
     public CompletionStage<Long> backup(Path file) {
-        return deliver(
-                CompletableFuture.allOf().thenCompose(now -> group.backups().save(file, false)));
+        return deliver(CompletableFuture.allOf().thenCompose(now -> group.saveBackup(file, false)));
     }
 
     @Override
     public CompletionStage<Long> backupLocal(Path file) {
-        return deliver(
-                CompletableFuture.allOf().thenCompose(now -> group.backups().save(file, true)));
+        return deliver(CompletableFuture.allOf().thenCompose(now -> group.saveBackup(file, true)));
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.OpenParts;
 import io.quorate.api.support.SpoolFolder;
+import io.quorate.api.support.ThreadSet;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.backup.BackupTaker;
@@ -35,6 +36,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +63,7 @@ public final class Group implements AutoCloseable {
     private final Administration admin;
     private final Optional<Path> backupFolder;
     private final Optional<CallbackPool> callbackPool;
+    private final ThreadSet backupThreads = new ThreadSet();
     private final Optional<ScheduledBackup> scheduled;
     private final Supplier<Optional<String>> history;
     private final List<Supplier<List<Concern>>> concerns = new CopyOnWriteArrayList<>();
@@ -75,6 +78,7 @@ public final class Group implements AutoCloseable {
         this.context = plan.context;
         this.backupFolder = plan.backupFolder;
         this.callbackPool = plan.callbackPool;
+        parts.add(() -> backupThreads.awaitExit(Duration.ofSeconds(3)));
         this.lanes = parts.add(plan.newLanes("group-" + context.group()));
         this.calls =
                 parts.add(
@@ -295,6 +299,10 @@ public final class Group implements AutoCloseable {
                         "backups need an engine that can be changed, and no"
                                 + " engine factory of your own")
                 .asException();
+    }
+
+    CompletionStage<Long> saveBackup(Path file, boolean local) {
+        return backups().save(file, local, backupThreads);
     }
 
     Optional<BackupStatus> backupStatus() {

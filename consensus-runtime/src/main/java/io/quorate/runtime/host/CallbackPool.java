@@ -3,7 +3,7 @@ package io.quorate.runtime.host;
 import io.quorate.api.support.ThreadSet;
 import java.time.Duration;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,6 +17,8 @@ public final class CallbackPool implements AutoCloseable {
     /** The replicas have already waited for their callbacks, so only one that hangs takes this. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
+    private static final long CLOSED_IDLE_MILLIS = 20;
+
     private final ThreadSet workerThreads = new ThreadSet();
     private final ThreadSet timerThread = new ThreadSet();
 
@@ -27,7 +29,7 @@ public final class CallbackPool implements AutoCloseable {
                     Duration.ofSeconds(1),
                     workerThreads.factory("replica-callbacks"));
 
-    private final ScheduledExecutorService timer = timerThread.newTimer("replica-timer");
+    private final ScheduledThreadPoolExecutor timer = timerThread.newTimer("replica-timer");
 
     void execute(Runnable task) {
         workers.execute(task);
@@ -48,6 +50,8 @@ public final class CallbackPool implements AutoCloseable {
         workers.endIdleThreads();
         if (!workerThreads.containsCurrent() && workerThreads.awaitExit(CLOSE_TIMEOUT)) {
             timerThread.stop(CLOSE_TIMEOUT, timer);
+        } else {
+            timer.setKeepAliveTime(CLOSED_IDLE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 }

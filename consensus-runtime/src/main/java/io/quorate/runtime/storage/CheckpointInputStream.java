@@ -1,6 +1,6 @@
 package io.quorate.runtime.storage;
 
-import io.quorate.runtime.support.DaemonThreads;
+import io.quorate.api.support.ThreadSet;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -24,20 +25,21 @@ final class CheckpointInputStream extends InputStream {
         void writeTo(OutputStream out) throws IOException;
     }
 
+    private final ThreadSet thread = new ThreadSet();
     private final InputStream in;
     private final CompletableFuture<Void> exported = new CompletableFuture<>();
 
     CheckpointInputStream(Source source) throws IOException {
         Pipe pipe = Pipe.open();
         in = new BufferedInputStream(Channels.newInputStream(pipe.source()), BUFFER_BYTES);
-        DaemonThreads.create("checkpoint-reader", () -> export(source, pipe.sink())).start();
+        thread.factory("checkpoint-reader").newThread(() -> export(source, pipe.sink())).start();
     }
 
     private void export(Source source, Pipe.SinkChannel sink) {
         try (OutputStream out =
                 new BufferedOutputStream(Channels.newOutputStream(sink), BUFFER_BYTES)) {
             source.writeTo(out);
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (Throwable e) {
             exported.completeExceptionally(e);
         }
         exported.complete(null);
@@ -73,5 +75,6 @@ final class CheckpointInputStream extends InputStream {
     public void close() throws IOException {
         in.close();
         exported.exceptionally(failure -> null).join();
+        thread.awaitExit(Duration.ofSeconds(1));
     }
 }

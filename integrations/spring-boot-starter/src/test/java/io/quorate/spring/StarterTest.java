@@ -72,13 +72,14 @@ class StarterTest {
     private ApplicationContextRunner withoutState;
     private ApplicationContextRunner application;
     private String address;
+    private final ClassLoader loader = new FilteredClassLoader("org.springframework.boot.health");
 
     @BeforeEach
     void configure() throws IOException {
         address = "127.0.0.1:" + UnusedPorts.find(1).get(0);
         withoutState =
                 new ApplicationContextRunner()
-                        .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
+                        .withClassLoader(loader)
                         .withConfiguration(AutoConfigurations.of(QuorateAutoConfiguration.class))
                         .withPropertyValues(
                                 "quorate.node=1",
@@ -348,23 +349,39 @@ class StarterTest {
 
     @Test
     void aFailedReplicaIsDownAndTheApplicationBroken() {
-        application.run(
-                context -> {
-                    ConfigurableApplicationContext source = context.getSourceApplicationContext();
-                    CompletableFuture<Object> state = new CompletableFuture<>();
-                    source.addApplicationListener(
-                            event -> {
-                                if (event instanceof AvailabilityChangeEvent<?> change) {
-                                    state.complete(change.getState());
-                                }
-                            });
-                    source.publishEvent(
-                            new ApplicationReadyEvent(
-                                    new SpringApplication(), new String[0], source, Duration.ZERO));
-                    assertThatThrownBy(() -> add(context, Sum.FATAL));
-                    assertThat(state.get()).isEqualTo(LivenessState.BROKEN);
-                    assertThat(health(context).getStatus()).isEqualTo(Status.DOWN);
-                });
+        withOwnLoader(
+                () ->
+                        application.run(
+                                context -> {
+                                    ConfigurableApplicationContext source =
+                                            context.getSourceApplicationContext();
+                                    CompletableFuture<Object> state = new CompletableFuture<>();
+                                    source.addApplicationListener(
+                                            event -> {
+                                                if (event
+                                                        instanceof
+                                                        AvailabilityChangeEvent<?> change) {
+                                                    state.complete(
+                                                            List.of(
+                                                                    change.getState(),
+                                                                    Thread.currentThread()
+                                                                            .getContextClassLoader()));
+                                                }
+                                            });
+                                    source.publishEvent(
+                                            new ApplicationReadyEvent(
+                                                    new SpringApplication(),
+                                                    new String[0],
+                                                    source,
+                                                    Duration.ZERO));
+                                    assertThatThrownBy(() -> add(context, Sum.FATAL));
+                                    assertThat(state.get())
+                                            .isEqualTo(
+                                                    List.of(
+                                                            LivenessState.BROKEN,
+                                                            source.getClassLoader()));
+                                    assertThat(health(context).getStatus()).isEqualTo(Status.DOWN);
+                                }));
     }
 
     @Test
@@ -433,6 +450,18 @@ class StarterTest {
                             : List.of(name));
         }
         return names;
+    }
+
+    /** The runner gives its context a class loader, but not the thread that starts it. */
+    private void withOwnLoader(Runnable test) {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(loader);
+        try {
+            test.run();
+        } finally {
+            thread.setContextClassLoader(before);
+        }
     }
 
     private static long add(ApplicationContext context, long number) {

@@ -36,13 +36,11 @@ final class S3Store implements ObjectStore {
     private final S3Location location;
     private final S3Settings settings;
 
-    /** Built by the first call, since that reads files and loads many classes. */
-    // The following fields are guarded by this.
+    // The first call builds these, since that reads files and loads many classes. Guarded by this.
     private @Nullable JdkHttpClient http;
-
     private @Nullable S3Client client;
 
-    private volatile boolean closed;
+    private boolean closed;
 
     S3Store(S3Location location, S3Settings settings) {
         this.location = location;
@@ -228,11 +226,12 @@ final class S3Store implements ObjectStore {
     }
 
     private <T> T call(String verb, String name, Function<S3Client, T> call) throws IOException {
-        if (closed) {
-            throw new IOException(cannot(verb, name) + "the store is closed");
-        }
         try {
-            return call.apply(client());
+            return call.apply(
+                    client().orElseThrow(
+                                    () ->
+                                            new IOException(
+                                                    cannot(verb, name) + "the store is closed")));
         } catch (RuntimeException e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new InterruptedIOException(cannot(verb, name) + "interrupted");
@@ -249,7 +248,11 @@ final class S3Store implements ObjectStore {
         return "cannot " + verb + " " + location.urlOf(name) + ": ";
     }
 
-    private synchronized S3Client client() {
+    /** Empty once the store is closed. */
+    private synchronized Optional<S3Client> client() {
+        if (closed) {
+            return Optional.empty();
+        }
         S3Client built = client;
         if (built == null) {
             if (http == null) {
@@ -258,7 +261,7 @@ final class S3Store implements ObjectStore {
             built = SdkClients.s3(settings, http);
             client = built;
         }
-        return built;
+        return Optional.of(built);
     }
 
     @Override

@@ -48,7 +48,7 @@ final class Commands {
                             : result);
         } catch (CommandFailedException e) {
             return "the exception " + e.type() + " (" + e.getMessage() + ")";
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
             return result + " (" + e + ")";
         }
     }
