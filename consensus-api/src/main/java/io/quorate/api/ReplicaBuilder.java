@@ -73,7 +73,11 @@ public final class ReplicaBuilder {
         return engine(name, Map.of());
     }
 
-    /** Selects the consensus engine. Settings that are not given keep their defaults. */
+    /**
+     * Selects the consensus engine of a new group. The replica of an existing group runs the engine
+     * that its data or its peers name. The settings apply whenever it runs the engine named here;
+     * those that are not given keep their defaults.
+     */
     public ReplicaBuilder engine(String name, Map<String, String> settings) {
         engine = new ProviderChoice(name, settings);
         return this;
@@ -232,7 +236,7 @@ public final class ReplicaBuilder {
                         Optional.ofNullable(factory),
                         storages.provider(),
                         transports.provider(),
-                        connector(transports, engines.provider().protocolVersion()),
+                        connector(transports, Providers.engines(), engines.provider()),
                         engineLimits,
                         submitLimits,
                         List.copyOf(listeners),
@@ -262,7 +266,9 @@ public final class ReplicaBuilder {
     }
 
     private BiFunction<UUID, String, Transport> connector(
-            Part<TransportProvider> transports, int protocolVersion) {
+            Part<TransportProvider> transports,
+            Providers<EngineProvider> all,
+            EngineProvider named) {
         String address = members.member(self).orElseThrow().address();
         return (incarnation, firstEngine) ->
                 transportFactory.apply(
@@ -273,7 +279,7 @@ public final class ReplicaBuilder {
                                         self,
                                         incarnation,
                                         firstEngine,
-                                        protocolVersion,
+                                        all.find(firstEngine).orElse(named).protocolVersion(),
                                         transportLimits.payloadBytesMax()),
                                 address,
                                 members.members(),

@@ -112,9 +112,12 @@ public final class ReplicaNode implements AutoCloseable {
      *
      * @param group from 0 to {@link #GROUP_MAX}
      * @param members the members that the group begins with, including this node
-     * @param engine the engine that the group begins with
+     * @param engine the engine that a new group begins with; a stored group runs the one that its
+     *     data name
      * @param settings the group's settings for that engine, which are stored with it, and override
-     *     the node's. For a stored group they replace the stored ones, unless they are empty
+     *     the node's. For a stored group they replace the stored ones, unless they are empty. Those
+     *     of another engine than the group's first are not stored, and last until the replica
+     *     closes
      */
     public Replica add(
             int group,

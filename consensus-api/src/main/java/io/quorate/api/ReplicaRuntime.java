@@ -76,6 +76,31 @@ public interface ReplicaRuntime {
             Duration digestInterval,
             Optional<Map<String, String>> backups) {
 
+        /** This plan with another engine. */
+        public ReplicaPlan withEngine(EngineProvider other, Settings settings) {
+            return new ReplicaPlan(
+                    new StorageContext(
+                            storageContext.cluster(),
+                            storageContext.node(),
+                            other.name(),
+                            storageContext.directory(),
+                            storageContext.settings()),
+                    members,
+                    founding,
+                    stateMachine,
+                    other,
+                    settings,
+                    engineFactory,
+                    storage,
+                    transport,
+                    transports,
+                    engineLimits,
+                    submitLimits,
+                    listeners,
+                    digestInterval,
+                    backups);
+        }
+
         /** The context for the engine, on the parts that were opened for it. */
         public EngineContext context(Storage opened, Transport connected, Membership initial) {
             return new EngineContext(

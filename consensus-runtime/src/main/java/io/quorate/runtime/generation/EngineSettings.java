@@ -53,7 +53,7 @@ final class EngineSettings {
         return Settings.of(engine, values);
     }
 
-    private static Map<String, String> withoutDefaults(EngineProvider engine, Settings settings) {
+    static Map<String, String> withoutDefaults(EngineProvider engine, Settings settings) {
         return engine.settings().stream()
                 .filter(setting -> !settings.text(setting.key()).equals(setting.defaultValue()))
                 .collect(Collectors.toMap(Setting::key, setting -> settings.text(setting.key())));

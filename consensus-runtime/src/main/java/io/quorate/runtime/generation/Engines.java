@@ -3,7 +3,10 @@ package io.quorate.runtime.generation;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.Providers;
+import io.quorate.api.Settings;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +54,38 @@ public final class Engines {
         return new Engines(providers.values(), settings, reason);
     }
 
+    /**
+     * A copy in which these settings override the node's own for one engine. Internal.
+     *
+     * @hidden
+     */
+    public Engines with(String engine, Map<String, String> given) {
+        Map<String, String> values = new HashMap<>(settings(engine));
+        values.putAll(given);
+        return new Engines(
+                providers.values(),
+                name -> name.equals(engine) ? values : settings(name),
+                objection);
+    }
+
+    /**
+     * As {@link #with(String, Map)}, with the settings that differ from their defaults. Internal.
+     *
+     * @hidden
+     */
+    public Engines with(EngineProvider engine, Settings given) {
+        return with(engine.name(), EngineSettings.withoutDefaults(engine, given));
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    public List<EngineProvider> all() {
+        return List.copyOf(providers.values());
+    }
+
     Optional<String> objection() {
         return objection.get();
     }
@@ -63,7 +98,12 @@ public final class Engines {
         return Optional.ofNullable(providers.get(name));
     }
 
-    Map<String, String> settings(String name) {
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    public Map<String, String> settings(String name) {
         return settings.apply(name);
     }
 

@@ -12,8 +12,9 @@ import io.quorate.api.StorageProvider;
 import java.util.Map;
 
 /**
- * Makes a {@link Replica} use a {@link SwitchableEngine}. The replica's builder must name the
- * engine of the first generation, even after changes and on nodes that join later.
+ * Makes a {@link Replica} use a {@link SwitchableEngine}. A factory of your own that delegates to
+ * this one must be given the engine of the first generation, even after changes and on nodes that
+ * join later.
  */
 public final class SwitchableEngineFactory implements EngineFactory {
 

@@ -187,6 +187,11 @@ public final class HistoryStore {
                 && beginning == 0;
     }
 
+    /** Whether the storage {@linkplain #isEmpty is empty}, and has not even heard of a history. */
+    public boolean isUnused() {
+        return isEmpty() && !hasChangedEngine && !record.isWarned() && record.awaited().isEmpty();
+    }
+
     /**
      * The ID of the history that knows this node by another storage, if the node has learned so.
      */

@@ -5,7 +5,8 @@
  * node uses. It delivers only what {@code Passes} admits. {@code HistoryHandshake} issues the
  * passes, after comparing the {@code History} in each peer's {@code Hello} with its own. A node
  * without a history gets one from {@code Bootstrap}. A {@link RestoreNotice} keeps empty peers
- * waiting while a backup is loaded.
+ * waiting while a backup is loaded. {@link FirstEngine} finds the engine that a new node must name
+ * in its handshakes.
  *
  * <ul>
  *   <li>When two histories are the same: {@code History}. Where one is stored: {@link

@@ -5,14 +5,19 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Membership;
 import io.quorate.runtime.host.UnfinishedCalls;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Stores a founder's replica of a group. */
 final class GroupFounding {
 
+    private static final Logger LOG = LoggerFactory.getLogger(GroupFounding.class);
+
     private GroupFounding() {}
 
     /**
-     * Stores the replica durably. If it is stored already, only its settings may change.
+     * Stores the replica durably. If it is stored already, only the settings of its first engine
+     * may change.
      *
      * @param applied the position of its state machine
      */
@@ -21,15 +26,28 @@ final class GroupFounding {
         StoredReplica stored = node.catalog().contents().get(group);
         if (stored == null) {
             storeNew(group, founding, applied, node);
-        } else if (GroupRestore.hashOf(stored.founding()) != GroupRestore.hashOf(founding)) {
+        } else if (GroupRestore.hashOf(stored.founding())
+                != Lineage.hashOf(founding.members(), stored.founding().engine())) {
             throw invalid(
                     "this node stores a group "
                             + group
-                            + " that began with other members or another engine; open it, or remove it first");
+                            + " that began with other members; open it, or remove it first");
+        } else if (!founding.engine().equals(stored.founding().engine())) {
+            warnIfUnnamed(stored, founding.engine(), node);
         } else if (!founding.settings().isEmpty()) {
             node.catalog().update(group, replica -> replica.withSettings(founding.settings()));
         }
         node.catalog().awaitDurable();
+    }
+
+    private static void warnIfUnnamed(StoredReplica stored, String named, SharedParts node) {
+        if (!stored.enginesByLog().containsValue(named)) {
+            LOG.warn(
+                    "node {} opens group {} with the engine that its data name, and not with {}; only admin().changeEngine changes a group's engine",
+                    node.self(),
+                    stored.group(),
+                    named);
+        }
     }
 
     private static void storeNew(int group, Founding founding, long applied, SharedParts node) {

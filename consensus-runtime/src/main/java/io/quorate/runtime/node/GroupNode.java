@@ -16,6 +16,7 @@ import io.quorate.api.Transport;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.backup.BackupScheduler;
+import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
@@ -152,13 +153,16 @@ public final class GroupNode implements ReplicaRuntime.Node {
                     Founding founding = settings.founding(engine, ofGroup, members);
                     restores.refresh(group);
                     GroupFounding.store(group, founding, state.lastApplied(), node);
-                    return start(build(group, state, Optional.empty()));
+                    Engines engines =
+                            settings.engines().with(founding.engine(), founding.settings());
+                    return start(build(group, state, Optional.empty(), engines));
                 });
     }
 
     @Override
     public ReplicaRuntime.Group open(int group, StateMachine state) {
-        return changing(group, () -> start(build(group, state, Optional.empty())));
+        return changing(
+                group, () -> start(build(group, state, Optional.empty(), settings.engines())));
     }
 
     /** Stores a new group whose only member is this node, without opening it. */
@@ -181,20 +185,23 @@ public final class GroupNode implements ReplicaRuntime.Node {
 
     /** Builds a group without sessions, which {@link #startPrepared} starts. */
     HostedGroup prepare(int group, StateMachine state, Bytes blank) {
-        return changing(group, () -> build(group, state, Optional.of(blank)));
+        return changing(group, () -> build(group, state, Optional.of(blank), settings.engines()));
     }
 
     void startPrepared(HostedGroup group) {
         changing(group.number(), () -> start(group));
     }
 
-    private HostedGroup build(int number, StateMachine state, Optional<Bytes> blank) {
+    private HostedGroup build(
+            int number, StateMachine state, Optional<Bytes> blank, Engines engines) {
         repair.requireNoGaps(number);
         GroupRestore.adopt(number, state, settings, node);
+        StoredReplica stored = node.catalog().get(number);
         return new HostedGroup(
-                node.catalog().get(number),
+                stored,
                 new HostedGroup.State(state, blank),
-                settings,
+                settings.of(stored.founding()),
+                engines,
                 node,
                 gate,
                 this::onClosed);

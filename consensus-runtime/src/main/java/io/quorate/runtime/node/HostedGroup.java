@@ -10,8 +10,10 @@ import io.quorate.api.GroupAdmin;
 import io.quorate.api.Membership;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.OpenParts;
+import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
@@ -67,7 +69,8 @@ final class HostedGroup implements ReplicaRuntime.Group {
     HostedGroup(
             StoredReplica stored,
             State state,
-            GroupEngineSettings settings,
+            Settings ofFirstEngine,
+            Engines engines,
             SharedParts node,
             ReplicaRuntime.Gate gate,
             Consumer<HostedGroup> onClosed) {
@@ -92,11 +95,11 @@ final class HostedGroup implements ReplicaRuntime.Group {
                         storage,
                         state.machine(),
                         node.plan().engineLimits(),
-                        settings.of(founding),
+                        ofFirstEngine,
                         node.environment().random().getAsLong(),
                         Optional.of(host));
         GroupBuilder builder =
-                GroupBuilder.of(context, founding.engine(), settings.engines())
+                GroupBuilder.of(context, founding.engine(), engines)
                         .clock(node.environment().wallMillis());
         this.blank = state.blank();
         this.group = (blank.isPresent() ? builder : forApplication(builder, node, gate)).build();

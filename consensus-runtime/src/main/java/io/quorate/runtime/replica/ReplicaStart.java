@@ -46,7 +46,9 @@ final class ReplicaStart {
     /** The gate has shorter limits of its own; this one holds if its thread does not run. */
     private static final Duration ANSWERS_TIMEOUT = Duration.ofSeconds(15);
 
-    private final ReplicaPlan plan;
+    /** Names the group's first engine, once the storage is open. */
+    private ReplicaPlan plan;
+
     private final StorageContext context;
     private final Optional<LogRepair> repair;
     private final EngineFactory factory;
@@ -57,7 +59,12 @@ final class ReplicaStart {
         this.context = plan.storageContext();
         this.repair = repair;
         this.notice = new RestoreNotice(plan);
-        this.factory = plan.engineFactory().orElseGet(() -> defaultFactory(plan.engine()));
+        EngineFactory given = plan.engineFactory().orElseGet(() -> defaultFactory(plan.engine()));
+        this.factory =
+                given instanceof SwitchableEngineFactory switchable
+                        ? new SwitchableEngineFactory(
+                                switchable.engines().with(plan.engine(), plan.engineSettings()))
+                        : given;
     }
 
     /** An engine without a log format may use its context in ways that a change would break. */
@@ -137,7 +144,7 @@ final class ReplicaStart {
 
     private SingleGroup open(OpenParts parts, boolean mayRejoin) {
         StorageProvider storages = repair.map(LogRepair::storage).orElse(plan.storage());
-        Storage storage = parts.add(openStorage(storages));
+        Storage storage = openStorage(storages, parts);
         HistoryStore store = historyIn(storage);
         if (mayRejoin && store.interruptedJoin().isPresent()) {
             throw new DataLost(store.interruptedJoin().get());
@@ -190,21 +197,14 @@ final class ReplicaStart {
         }
     }
 
-    /**
-     * By default, a storage of another engine is refused as such, even if that engine is missing.
-     */
-    private Storage openStorage(StorageProvider storages) {
-        if (plan.engineFactory().isEmpty()) {
-            try {
-                return storages.open(context);
-            } catch (ConsensusException e) {
-                if (!(e.error() instanceof ConsensusError.Mismatch mismatch
-                        && mismatch.actual().equals(StoredGroup.CHANGED))) {
-                    throw e;
-                }
-            }
+    private Storage openStorage(StorageProvider storages, OpenParts parts) {
+        if (!(factory instanceof SwitchableEngineFactory switchable)) {
+            return parts.add(factory.openStorage(storages, context));
         }
-        return factory.openStorage(storages, context);
+        ReplicaStorage files = new ReplicaStorage(plan, storages, switchable.engines());
+        StoredGroup stored = parts.add(files.open());
+        plan = files.beginningWith(stored.firstEngine());
+        return stored.storage();
     }
 
     private static List<Concern> dataLoss(Group group) {
@@ -249,7 +249,7 @@ final class ReplicaStart {
     }
 
     private Set<Integer> logsIn(Storage storage) {
-        return StoredEngines.read(context.engine(), storage::note, 0).byLog().keySet();
+        return StoredEngines.read(plan.engine().name(), storage::note, 0).byLog().keySet();
     }
 
     private HistoryGate gate(HistoryStore store) {
@@ -260,12 +260,12 @@ final class ReplicaStart {
                         GroupSettings.of(plan.engine(), plan.engineSettings()),
                         plan.founding()),
                 store,
-                boot -> plan.transports().apply(boot, context.engine()));
+                boot -> plan.transports().apply(boot, plan.engine().name()));
     }
 
     private GroupBuilder builder(EngineContext engine) {
         return factory instanceof SwitchableEngineFactory switchable
-                ? GroupBuilder.of(engine, context.engine(), switchable.engines())
+                ? GroupBuilder.of(engine, plan.engine().name(), switchable.engines())
                 : GroupBuilder.of(engine, wrapped -> factory.create(plan.engine(), wrapped));
     }
 }

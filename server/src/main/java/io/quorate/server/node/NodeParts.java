@@ -14,17 +14,24 @@ import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
 import io.quorate.runtime.generation.Engines;
+import io.quorate.runtime.history.FirstEngine;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.NodeFolder;
 import io.quorate.server.config.Part;
 import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.kv.CommandCheck;
 import io.quorate.server.repair.NodeRepair;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Opens the store, the storage and the transport, both for a starting node and for its repair. */
 public record NodeParts(NodeConfig config) implements NodeRepair.Parts {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeParts.class);
 
     @Override
     public KvStore openStore() {
@@ -65,7 +72,28 @@ public record NodeParts(NodeConfig config) implements NodeRepair.Parts {
 
     @Override
     public StorageContext storageContext() {
-        return config.storageContext(FirstEngine.of(config));
+        boolean isLearner =
+                config.members().stream()
+                        .anyMatch(member -> member.id().equals(config.self()) && !member.isVoter());
+        boolean joins = isLearner && !new NodeFolder(config.dataDirectory()).hasLog();
+        return config.storageContext(joins ? firstEngineOfMembers() : config.engine());
+    }
+
+    private String firstEngineOfMembers() {
+        Optional<String> first =
+                new FirstEngine(
+                                config.cluster(),
+                                config.self(),
+                                Membership.initial(config.members()),
+                                this::connect)
+                        .ask(config.engine(), Providers.engines().names());
+        if (first.isEmpty()) {
+            LOG.warn(
+                    "node {} could not get the cluster's first engine from any member, so it takes {}; if the others refuse it for its engine, empty its folder and start it again while they are up",
+                    config.self(),
+                    config.engine());
+        }
+        return first.orElse(config.engine());
     }
 
     @Override

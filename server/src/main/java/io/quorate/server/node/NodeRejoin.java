@@ -95,7 +95,7 @@ public final class NodeRejoin {
             statuses.stream()
                     .filter(status -> status.getGeneration() > 0)
                     .findFirst()
-                    .ifPresent(status -> open(FirstEngine.of(status)).close());
+                    .ifPresent(status -> open(status.getFirstEngine()).close());
         }
     }
 

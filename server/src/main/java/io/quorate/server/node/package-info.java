@@ -5,8 +5,7 @@
  *
  * <ul>
  *   <li>Starting: {@code NodeFactory}, {@code DefaultReplica}, {@link NodeParts}, {@code
- *       NetworkService}, {@code FirstEngine}, and the warnings of {@code LoopbackHostCheck} and
- *       {@code NodeRoleCheck}.
+ *       NetworkService}, and the warnings of {@code LoopbackHostCheck} and {@code NodeRoleCheck}.
  *   <li>Stopping: {@link NodeStop}. {@link RecoveryAdvice} tells the operator what to do after
  *       damage.
  *   <li>A stopped node: {@link NodeTrial} tries its start, {@link NodeRebuild} replaces its state,

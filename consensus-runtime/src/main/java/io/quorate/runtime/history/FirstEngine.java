@@ -1,0 +1,143 @@
+package io.quorate.runtime.history;
+
+import io.quorate.api.Channel;
+import io.quorate.api.ClusterId;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Envelope;
+import io.quorate.api.EnvelopeListener;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
+import io.quorate.api.ReservedGroups;
+import io.quorate.api.Transport;
+import io.quorate.runtime.host.BootTokens;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the engine for which a node without data creates its storage. All nodes must name their
+ * group's first engine in their handshakes, but the node's config may name a later one. So it calls
+ * its peers, and follows those that refuse it for its engine, if they have a history.
+ *
+ * @param transports creates a transport, given the token and the engine for its handshake
+ */
+public record FirstEngine(
+        ClusterId cluster,
+        NodeId self,
+        Membership members,
+        BiFunction<UUID, String, Transport> transports) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FirstEngine.class);
+
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long PAUSE_MILLIS = 10;
+
+    /**
+     * Blocks while it asks, and uses the node's address meanwhile.
+     *
+     * @param own the engine to try first
+     * @param engines all that the node has
+     * @return empty if no peer tells
+     * @throws ConsensusException with {@link ConsensusError.Closed} if the thread is interrupted
+     */
+    public Optional<String> ask(String own, Collection<String> engines) {
+        if (engines.stream().allMatch(own::equals) || members.members().size() == 1) {
+            return Optional.of(own);
+        }
+        List<PeerLink> links = linksWith(own);
+        List<String> others =
+                engines.stream()
+                        .filter(other -> links.stream().anyMatch(link -> names(link, own, other)))
+                        .toList();
+        if (others.isEmpty()) {
+            return Optional.of(own).filter(any -> links.stream().anyMatch(PeerLink::connected));
+        }
+        return Stream.concat(Stream.of(own), others.stream()).filter(this::hasHistory).findFirst();
+    }
+
+    /** A link keeps only the text of the error with which this node has refused a handshake. */
+    private static boolean names(PeerLink link, String own, String other) {
+        String refusal = new ConsensusError.Mismatch("engine", own, other).message();
+        return link.problem().filter(problem -> problem.contains(refusal)).isPresent();
+    }
+
+    private List<PeerLink> linksWith(String engine) {
+        try (Transport transport = transports.apply(BootTokens.of(UUID.randomUUID()), engine)) {
+            transport.start();
+            await(() -> transport.links().stream().noneMatch(FirstEngine::isConnecting));
+            return transport.links();
+        }
+    }
+
+    private static boolean isConnecting(PeerLink link) {
+        return !link.connected() && link.problem().isEmpty();
+    }
+
+    /** Whether a peer that accepts this engine has a history. The others may be misconfigured. */
+    private boolean hasHistory(String engine) {
+        UUID boot = BootTokens.of(UUID.randomUUID());
+        Hello question =
+                new Hello(
+                        new History.NodeStorage(self, boot),
+                        boot,
+                        Hello.NO_ECHO,
+                        members.member(self).orElseThrow().address(),
+                        true,
+                        new Hello.Fresh(List.of(), 0, GroupSettings.NONE, false));
+        Map<NodeId, Boolean> answers = new ConcurrentHashMap<>();
+        try (Transport transport = transports.apply(boot, engine)) {
+            transport.listen(
+                    ReservedGroups.HISTORY,
+                    EnvelopeListener.prompt((channel, envelope) -> note(envelope, answers)));
+            transport.start();
+            await(() -> answers.containsValue(true) || !sendToSilent(question, transport, answers));
+        }
+        return answers.containsValue(true);
+    }
+
+    private static void note(Envelope envelope, Map<NodeId, Boolean> answers) {
+        try {
+            Hello hello = Hello.decode(envelope.payload());
+            answers.put(envelope.from(), hello.standing() instanceof Hello.Belongs);
+        } catch (IllegalArgumentException e) {
+            LOG.warn("node {} sent an invalid message: {}", envelope.from(), e.getMessage());
+        }
+    }
+
+    /** Asks the peers that may be up and have not answered, and returns whether there are any. */
+    private boolean sendToSilent(
+            Hello question, Transport transport, Map<NodeId, Boolean> answers) {
+        List<NodeId> silent =
+                transport.links().stream()
+                        .filter(link -> link.connected() || isConnecting(link))
+                        .map(PeerLink::peer)
+                        .filter(peer -> !answers.containsKey(peer))
+                        .toList();
+        silent.forEach(
+                peer -> transport.send(Channel.MESSAGES, question.envelopeTo(peer, cluster)));
+        return !silent.isEmpty();
+    }
+
+    private static void await(BooleanSupplier isDone) {
+        long start = System.nanoTime();
+        try {
+            while (!isDone.getAsBoolean() && System.nanoTime() - start < PATIENCE_NANOS) {
+                Thread.sleep(PAUSE_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ConsensusException(new ConsensusError.Closed(), e);
+        }
+    }
+}
