@@ -256,7 +256,8 @@ public final class Scrubber implements AutoCloseable {
     }
 
     private void tick() {
-        if (isStopping) {
+        // A log that commits nothing would not notice the loss of its folder.
+        if (isStopping || !storage.checkFolder()) {
             return;
         }
         link.lanes().loopAfter(pace.tick.toNanos(), this::tick);

@@ -149,6 +149,9 @@ final class ReplicaStart {
         if (mayRejoin && store.interruptedJoin().isPresent()) {
             throw new DataLost(store.interruptedJoin().get());
         }
+        if (store.isEmpty() && storage.snapshots(0).current().isEmpty()) {
+            requireEmptyState();
+        }
         if (store.isRestored() && HistoryStore.idIn(storage).isEmpty()) {
             notice.start();
         }
@@ -205,6 +208,16 @@ final class ReplicaStart {
         StoredGroup stored = parts.add(files.open());
         plan = files.beginningWith(stored.firstEngine());
         return stored.storage();
+    }
+
+    private void requireEmptyState() {
+        long applied = plan.stateMachine().lastApplied();
+        if (applied > 0) {
+            throw new ConsensusError.Invalid(
+                            "the state machine is at position %d already, but %s has no log. Give each start a new, empty state machine, and delete its files if it has any; or name the folder that it has run with"
+                                    .formatted(applied, context.directory()))
+                    .asException();
+        }
     }
 
     private static List<Concern> dataLoss(Group group) {

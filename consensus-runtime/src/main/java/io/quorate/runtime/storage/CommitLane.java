@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -30,6 +31,7 @@ final class CommitLane {
     private final Executor executor;
     private final Executor later;
     private final LogWriter writer;
+    private final FolderWatch folder;
     private final long batchBytesMax;
     private final Runnable afterCommit;
 
@@ -73,10 +75,16 @@ final class CommitLane {
      * @param batchBytesMax the maximum size of a batch; a single record may exceed it
      * @param afterCommit runs on the commit executor after each batch, and after a failure
      */
-    CommitLane(WalLanes lanes, LogWriter writer, long batchBytesMax, Runnable afterCommit) {
+    CommitLane(
+            WalLanes lanes,
+            LogWriter writer,
+            FolderWatch folder,
+            long batchBytesMax,
+            Runnable afterCommit) {
         this.executor = lanes.commit();
         this.later = lanes.commitLater();
         this.writer = writer;
+        this.folder = folder;
         this.batchBytesMax = batchBytesMax;
         this.afterCommit = afterCommit;
         this.batches = writer.lastBatch();
@@ -215,7 +223,7 @@ final class CommitLane {
 
     private boolean writeBatch() throws IOException {
         Waiting first = poll();
-        if (first == null) {
+        if (first == null || !checkFolder()) {
             return false;
         }
         if (!writer.begin(first.record.size())) {
@@ -316,13 +324,21 @@ final class CommitLane {
         return offset;
     }
 
+    /** Fails the log if its folder is gone, and returns whether it is still there. */
+    boolean checkFolder() {
+        Optional<String> loss = folder.lossIfDue();
+        loss.ifPresent(this::fail);
+        return loss.isEmpty();
+    }
+
     /** Fails the log permanently. Only the first call has an effect. */
     void fail(String why) {
+        String cause = folder.loss().orElse(why);
         synchronized (this) {
             if (failure != null) {
                 return;
             }
-            failure = new ConsensusError.StorageFailed(why);
+            failure = new ConsensusError.StorageFailed(cause);
             waiting.clear();
         }
         executor.execute(afterCommit);

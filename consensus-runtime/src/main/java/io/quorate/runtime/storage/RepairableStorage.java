@@ -88,6 +88,15 @@ public final class RepairableStorage implements Holdings {
         return disk;
     }
 
+    /**
+     * Fails the log if its folder is gone, and returns whether it is still there. Internal.
+     *
+     * @hidden
+     */
+    public boolean checkFolder() {
+        return storage.lane().checkFolder();
+    }
+
     /** Makes the outlines (the records without their commands) of all records so far durable. */
     public void syncOutlines() throws IOException {
         redundancy.headers().throwIfFailed();

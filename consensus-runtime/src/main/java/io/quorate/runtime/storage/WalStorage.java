@@ -49,6 +49,7 @@ public final class WalStorage implements Storage {
     private final Executor commitAndWait;
     private final boolean isShared;
     private final Disk disk;
+    private final FolderWatch folder;
     private final Ballast ballast;
     private final UUID incarnation;
     private final UUID opening;
@@ -67,8 +68,10 @@ public final class WalStorage implements Storage {
             WalFiles.Opened opened,
             WalLanes lanes,
             UUID opening,
-            Runnable onClose) {
+            Runnable onClose)
+            throws IOException {
         this.disk = disk;
+        this.folder = new FolderWatch(disk);
         this.ballast = new Ballast(disk);
         this.opening = opening;
         this.files = opened.files();
@@ -79,6 +82,7 @@ public final class WalStorage implements Storage {
                 new CommitLane(
                         lanes,
                         opened.writer(),
+                        folder,
                         context.settings().size(WalStorageProvider.BATCH_BYTES),
                         this::afterCommit);
         this.commitAndWait = lanes.commitAndWait();
@@ -312,8 +316,8 @@ public final class WalStorage implements Storage {
     }
 
     private ConsensusException failed(String what, IOException e) {
-        return new ConsensusException(
-                new ConsensusError.StorageFailed(disk.description() + ": " + what + ": " + e), e);
+        String detail = folder.loss().orElse(disk.description() + ": " + what + ": " + e);
+        return new ConsensusException(new ConsensusError.StorageFailed(detail), e);
     }
 
     Manifest manifest() {

@@ -20,9 +20,10 @@
  *   <li>Snapshots that consist of files: {@code CheckpointWriter} copies them, {@code
  *       CheckpointFiles} shares them, and {@code SnapshotExport} makes one stream of them for
  *       peers.
- *   <li>Damage: {@code LogScrub} and {@code SnapshotScrub} find it. A {@link RepairableStorage}
- *       keeps the {@code RedundantFiles} that a repair needs. {@link DamagedStorage}, {@code
- *       LogSurvey} and {@code LogRewrite} serve the repair, and {@link Holdings} that of a peer.
+ *   <li>Damage: {@code LogScrub} and {@code SnapshotScrub} find it, and {@code FolderWatch} the
+ *       loss of all files. A {@link RepairableStorage} keeps the {@code RedundantFiles} that a
+ *       repair needs. {@link DamagedStorage}, {@code LogSurvey} and {@code LogRewrite} serve the
+ *       repair, and {@link Holdings} that of a peer.
  *   <li>Disks: {@link Disk} is the contract, and {@link FileDisk} the real one; {@code
  *       ReadOnlyDisk} and {@code OverlayDisk} leave the files unchanged.
  *   <li>A full disk: {@code Ballast}, sized by {@link FileDisk}, keeps spare space for the log's

@@ -1,5 +1,6 @@
 package io.quorate.server.repair;
 
+import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.kv.KvStore;
 import io.quorate.server.config.NodeConfig;
@@ -9,6 +10,8 @@ import io.quorate.server.lifecycle.StopSignal;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +25,8 @@ import org.slf4j.LoggerFactory;
 final class StandaloneScrub implements NodeService {
 
     private static final Logger LOG = LoggerFactory.getLogger(StandaloneScrub.class);
+
+    private static final long FOLDER_CHECK_MILLIS = 500;
 
     private final NodeConfig config;
     private final KvStore store;
@@ -40,9 +45,24 @@ final class StandaloneScrub implements NodeService {
     @Override
     public void start() {
         new StoreFolder(config.dataDirectory()).mark();
+        Path folder = config.dataDirectory().resolve(NodeConfig.STORE_FOLDER);
+        if (Files.exists(folder)) {
+            scheduler.everyBlocking(FOLDER_CHECK_MILLIS, () -> checkExists(folder));
+        }
         if (pace.isOn()) {
             store.verify();
             stepAfter(ScrubPace.PAUSE_MILLIS_MIN);
+        }
+    }
+
+    /** The store would go on writing to its open files. */
+    private void checkExists(Path folder) {
+        if (Files.notExists(folder)) {
+            stop.raise(
+                    new ConsensusError.StorageFailed(
+                            "the folder "
+                                    + folder
+                                    + " was deleted or moved while it was in use; put it back and restart, or else restore a backup"));
         }
     }
 

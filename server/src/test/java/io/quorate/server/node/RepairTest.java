@@ -78,6 +78,20 @@ class RepairTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNodeStopsWhenItsFolderIsGone(boolean isStandalone) throws Exception {
+        try (TestNodes nodes =
+                isStandalone ? TestNodes.standalone(directory, "rocksdb") : filled(1, "raft")) {
+            Path data = nodes.config(1).dataDirectory();
+            Files.move(isStandalone ? data : data.resolve("consensus"), directory.resolve("gone"));
+
+            NodeStop stop = nodes.node(1).stopped().toCompletableFuture().get(1, TimeUnit.MINUTES);
+
+            assertThat(stop.message()).contains("was deleted");
+        }
+    }
+
     /** The scrub of the shared log takes no last snapshots. */
     @Test
     void theScrubSavesTheStateOfANodeWhoseLogIsDamaged() throws Exception {

@@ -107,8 +107,8 @@ class WalRaceTest {
     @RaceTest({
         @Planted(
                 in = CommitLane.class,
-                right = "void fail(String why) { synchronized (this) {",
-                wrong = "void fail(String why) { {"),
+                right = "orElse(why); synchronized (this) {",
+                wrong = "orElse(why); {"),
         @Planted(
                 in = CommitLane.class,
                 right = "synchronized (this) { ConsensusError failed = failure;",
