@@ -324,8 +324,11 @@ class ArchitectureTest {
     void libraryUsesNothingThatIsNewInSlf4j2() {
         Predicate<String> fluent =
                 in("org.slf4j").and(matching(".*#(at[A-Z].*|.*ForLevel|.*Builder|.*Key)"));
+        // EventLog checks the version before it calls this class.
+        Predicate<String> guarded =
+                name -> name.startsWith("io.quorate.runtime.group.EventLog$Pairs");
         forbid(
-                outside("io.quorate.server..", "io.quorate.cli.."),
+                outside("io.quorate.server..", "io.quorate.cli..").and(guarded.negate()),
                 in("org.slf4j.event..", "org.slf4j.spi..").or(fluent));
     }
 

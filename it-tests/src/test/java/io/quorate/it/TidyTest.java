@@ -66,11 +66,14 @@ class TidyTest {
         LINES.clear();
     }
 
+    /** The log is for people, who see "term" whatever the engine. */
     @Test
     void hostHasNoWordOfAnyProtocol() {
         assertThat(
                         linesWith(
-                                name -> name.startsWith("consensus-runtime/src/main"),
+                                name ->
+                                        name.startsWith("consensus-runtime/src/main")
+                                                && !name.endsWith("/EventLog.java"),
                                 line ->
                                         PROTOCOL_WORD.matcher(line).find()
                                                 && PROTOCOL_WORD

@@ -18,6 +18,7 @@ import io.quorate.runtime.Invariant;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.JoinPoint;
+import io.quorate.runtime.group.EventSummary;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.CallbackPool;
@@ -90,6 +91,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                         new GroupChanges(),
                         control,
                         new CallbackPool(),
+                        new EventSummary(plan.self().id(), control),
                         SharedParts.backupsOf(plan));
         this.settings = new GroupEngineSettings(environment.engines(), plan.engineSettings());
         this.restores = new PendingRestores(node);
@@ -490,6 +492,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 node.control(),
                 loop::close,
                 this::closeGroups,
+                node.events()::endPeriod,
                 () -> node.backups().ifPresent(BackupScheduler::close),
                 repair::close,
                 node.transport(),

@@ -105,6 +105,10 @@ final class HostedGroup implements ReplicaRuntime.Group {
         this.group = (blank.isPresent() ? builder : forApplication(builder, node, gate)).build();
         this.engine = (SwitchableEngine) group.engine();
         group.addConcerns(() -> admission.concerns(engine.status()));
+        // The server has its own log and moves its own replicas, and a simulation needs neither.
+        if (blank.isEmpty() && node.control().hasThreads()) {
+            engine.addListener(node.events().newLog());
+        }
         parts.add(() -> onClosed.accept(this));
         parts.add(storage);
         parts.add(transport);

@@ -9,6 +9,7 @@ import io.quorate.api.Transport;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSchedulerProvider;
 import io.quorate.runtime.host.CallbackPool;
+import io.quorate.runtime.group.EventSummary;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.storage.SharedStorage;
@@ -31,6 +32,7 @@ record SharedParts(
         GroupChanges changes,
         Lanes control,
         CallbackPool callbacks,
+        EventSummary events,
         Optional<BackupScheduler> backups) {
 
     static Optional<BackupScheduler> backupsOf(ReplicaRuntime.NodePlan plan) {

@@ -21,6 +21,7 @@ import io.quorate.runtime.generation.RestoredGeneration;
 import io.quorate.runtime.generation.StoredEngines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
+import io.quorate.runtime.group.EventLog;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.history.GroupSettings;
@@ -169,6 +170,7 @@ final class ReplicaStart {
                                         () -> gate.status().id())
                                 .addresses(plan.transport()::addressProblem)
                                 .build());
+        group.engine().addListener(new EventLog());
         plan.listeners().forEach(group::addListener);
         group.addConcerns(() -> gate.status().concerns());
         group.addConcerns(() -> dataLoss(group));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.EngineEvent;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.group.EventLog;
 import io.quorate.server.JsonText;
 import io.quorate.server.config.LogConfig;
 import java.io.ByteArrayOutputStream;
@@ -135,7 +136,8 @@ class LoggingTest {
                                         LogConfig.Format.TEXT,
                                         LogConfig.LINES_MAX),
                                 vote))
-                .contains("node 2 voted (epoch 7, position 41): votes for node 3 in term 7");
+                .contains(
+                        "node 2 voted (group 0, term 7, position 41): votes for node 3 in term 7");
         Map<String, Object> line =
                 JsonText.object(
                         log(
@@ -145,7 +147,8 @@ class LoggingTest {
                                         LogConfig.LINES_MAX),
                                 vote));
         assertThat(line.get("kvpList").toString())
-                .contains("event", "voted", "node", "epoch", "7", "position", "41", "leader");
+                .contains(
+                        "event", "voted", "node", "term", "epoch", "7", "position", "41", "leader");
     }
 
     @Test
