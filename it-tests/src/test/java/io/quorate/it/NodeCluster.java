@@ -71,8 +71,17 @@ final class NodeCluster implements AutoCloseable {
     }
 
     ReplicaNode start(int id, Set<Integer> removedGroups) {
+        return start(id, all, removedGroups);
+    }
+
+    /** Starts a node with its own list of nodes. */
+    void startListing(int id, List<Member> listed) {
+        start(id, listed, Set.of());
+    }
+
+    private ReplicaNode start(int id, List<Member> listed, Set<Integer> removedGroups) {
         ReplicaNodeBuilder builder =
-                ReplicaNode.builder(NodeId.of(id), all, folder(id))
+                ReplicaNode.builder(NodeId.of(id), listed, folder(id))
                         .engine("raft")
                         .transport(transport)
                         .storageSettings(ReplicaGroup.SMALL_SEGMENTS)

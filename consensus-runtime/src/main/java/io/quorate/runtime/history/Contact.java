@@ -158,6 +158,11 @@ final class Contact {
                 && knowsAllOf(history().orElseThrow(), store.history().orElseThrow());
     }
 
+    /** Whether the peer has this node's history, and is up. */
+    boolean isInContact(long now) {
+        return isAdmitted && isRecent(now);
+    }
+
     /** Makes the next request due at once. */
     void hurry() {
         askedNanos = OptionalLong.empty();
@@ -180,11 +185,12 @@ final class Contact {
     }
 
     /**
-     * The peer's own address, while it asks and is not admitted. It needs an answer even if this
-     * node does not list it: otherwise it would found a history beside this node's.
+     * The peer's own address, while it asks. It needs an answer even if this node does not list it:
+     * it may otherwise found a history beside this node's, or never learn of its removal, or it may
+     * lead with members that this node has yet to hear of.
      */
     Optional<Member> asGuest(long now) {
-        if (hello != null && hello.wantsReply() && !isAdmitted) {
+        if (hello != null && hello.wantsReply()) {
             guestSince = OptionalLong.of(heardNanos);
         }
         return hello != null

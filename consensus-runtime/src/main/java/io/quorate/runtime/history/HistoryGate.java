@@ -291,7 +291,8 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         }
         List<NodeId> peers = connections.peers();
         handshake.judge(current, peers, now);
-        connections.update(current, handshake.guests(now));
+        connections.update(
+                current, handshake.guests(now), handshake.hearsMajority(current, now), now);
         problems.update(handshake.problems(current, peers, now), now);
         if (!firstAnswers.isDone() && !handshake.awaitsAnswers(peers, now - startNanos, now)) {
             firstAnswers.complete(Optional.empty());
@@ -307,6 +308,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
             list.problem(store.record(), membership.get())
                     .ifPresent(problem -> problems.foundAtStart(problem, lanes.nanoTime()));
         }
+        connections.start(membership.get(), lanes.nanoTime());
         transport.listen(ReservedGroups.HISTORY, EnvelopeListener.prompt(this::onHello));
         transport.start();
         startNanos = lanes.nanoTime();
@@ -351,7 +353,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
      */
     @Override
     public List<PeerLink> links() {
-        List<NodeId> peers = connections.peers();
+        List<NodeId> peers = connections.shown();
         return transport.links().stream()
                 .filter(link -> peers.contains(link.peer()))
                 .map(this::withProblem)

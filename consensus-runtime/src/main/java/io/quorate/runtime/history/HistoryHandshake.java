@@ -161,6 +161,19 @@ final class HistoryHandshake {
         return contacts.values().stream().flatMap(each -> each.asGuest(now).stream()).toList();
     }
 
+    /** Whether this node and the peers that it is in contact with are a majority of the voters. */
+    boolean hearsMajority(Membership current, long now) {
+        long heard =
+                current.voters().stream()
+                        .filter(
+                                voter ->
+                                        voter.equals(store.self().node())
+                                                || (contacts.containsKey(voter)
+                                                        && contact(voter).isInContact(now)))
+                        .count();
+        return 2 * heard > current.voters().size();
+    }
+
     /** Sends the hellos that are due, and returns the time until more may be. */
     long send(Membership current, List<NodeId> peers, long now) {
         long interval = now - changedNanos < EAGER_NANOS ? EAGER_INTERVAL_NANOS : INTERVAL_NANOS;

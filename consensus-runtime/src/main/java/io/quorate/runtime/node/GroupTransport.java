@@ -6,6 +6,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ReservedGroups;
@@ -46,7 +47,10 @@ final class GroupTransport implements Transport {
     private volatile @Nullable EnvelopeListener submit;
     private volatile @Nullable EnvelopeListener calls;
 
-    /** Guarded by this. */
+    /** The nodes that the engines want to reach, with former members. Guarded by this. */
+    private List<Member> wanted = List.of();
+
+    /** Those of them that the node connects to for this group. Guarded by this. */
     private List<Member> members = List.of();
 
     private volatile boolean isClosed;
@@ -138,7 +142,7 @@ final class GroupTransport implements Transport {
         if (inner.group() == ReservedGroups.SUBMIT) {
             owner.onSubmit();
         }
-        if (isClosed || !admission.maySendTo(inner.to())) {
+        if (isClosed || !(admission.maySendTo(inner.to()) || isCallOfStranger(inner))) {
             return false;
         }
         GroupFrame frame =
@@ -154,6 +158,12 @@ final class GroupTransport implements Transport {
                         inner.to(),
                         inner.kind(),
                         frame.encode()));
+    }
+
+    /** A removed member is no peer any more, and still needs an answer to learn that. */
+    private boolean isCallOfStranger(Envelope inner) {
+        return outerNumber(inner.group()) == ReservedGroups.HOSTED_CALLS
+                && peers.get(inner.to()) == null;
     }
 
     @Override
@@ -180,6 +190,22 @@ final class GroupTransport implements Transport {
 
     @Override
     public synchronized void updatePeers(List<Member> next) {
+        wanted = next;
+        connect(next);
+    }
+
+    /**
+     * Drops the former members while a member leads. A replica without a leader may lag, and need
+     * any of them.
+     */
+    synchronized void followMembers() {
+        EngineStatus status = owner.status();
+        Membership now = status.membership();
+        boolean isLed = now.version() > 0 && status.leader().filter(now::contains).isPresent();
+        connect(wanted.stream().filter(node -> !isLed || now.contains(node.id())).toList());
+    }
+
+    private void connect(List<Member> next) {
         if (!isClosed && !next.equals(members)) {
             peers.replaceMembers(members, next);
             members = List.copyOf(next);

@@ -17,6 +17,7 @@ import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
+import io.quorate.runtime.group.RemovalWatch;
 import io.quorate.runtime.host.HostedReplica;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.session.ReplicaSessions;
@@ -105,9 +106,11 @@ final class HostedGroup implements ReplicaRuntime.Group {
         this.group = (blank.isPresent() ? builder : forApplication(builder, node, gate)).build();
         this.engine = (SwitchableEngine) group.engine();
         group.addConcerns(() -> admission.concerns(engine.status()));
+        engine.addListener(event -> transport.followMembers());
         // The server has its own log and moves its own replicas, and a simulation needs neither.
         if (blank.isEmpty() && node.control().hasThreads()) {
             engine.addListener(node.events().newLog());
+            host.setOnAwake(RemovalWatch.addTo(group, this::isAsleep)::resume);
         }
         parts.add(() -> onClosed.accept(this));
         parts.add(storage);

@@ -24,6 +24,7 @@ import io.quorate.runtime.generation.SwitchableEngineFactory;
 import io.quorate.runtime.group.EventLog;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
+import io.quorate.runtime.group.RemovalWatch;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
@@ -171,6 +172,7 @@ final class ReplicaStart {
                                 .addresses(plan.transport()::addressProblem)
                                 .build());
         group.engine().addListener(new EventLog());
+        RemovalWatch.addTo(group, () -> false);
         plan.listeners().forEach(group::addListener);
         group.addConcerns(() -> gate.status().concerns());
         group.addConcerns(() -> dataLoss(group));

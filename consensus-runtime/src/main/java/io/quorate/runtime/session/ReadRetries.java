@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,12 +37,22 @@ final class ReadRetries {
     private final Lanes lanes;
     private final long timeoutNanos;
     private final int waitingMax;
+    private final Supplier<@Nullable ConsensusError> suspension;
 
     private List<Read> waiting = new ArrayList<>();
 
     private volatile @Nullable ConsensusError failure;
 
-    ReadRetries(ConsensusEngine engine, Lanes lanes, Duration timeout, int waitingMax) {
+    /**
+     * @param suspension returns the error for reads that need the group, while it cannot serve them
+     */
+    ReadRetries(
+            ConsensusEngine engine,
+            Lanes lanes,
+            Duration timeout,
+            int waitingMax,
+            Supplier<@Nullable ConsensusError> suspension) {
+        this.suspension = suspension;
         this.engine = engine;
         this.lanes = lanes;
         this.timeoutNanos = timeout.toNanos();
@@ -55,7 +66,7 @@ final class ReadRetries {
     }
 
     private void attempt(Read read) {
-        ConsensusError error = failure;
+        ConsensusError error = failure == null && read.mayWait() ? suspension.get() : failure;
         if (error != null) {
             read.result.complete(new ReadResult.Refused(error));
             return;

@@ -71,6 +71,10 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
     private volatile @Nullable Running running;
     private volatile boolean hasSubmitted;
+
+    /** The error for requests between {@link #suspend} and {@link #resume}. */
+    private volatile @Nullable ConsensusError suspension;
+
     private @Nullable ConsensusError failure;
 
     /**
@@ -190,7 +194,11 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     public void start(ConsensusEngine engine) {
         ReadRetries reads =
                 new ReadRetries(
-                        engine, lanes, limits.timeout(), context.limits().pendingReadsMax());
+                        engine,
+                        lanes,
+                        limits.timeout(),
+                        context.limits().pendingReadsMax(),
+                        () -> suspension);
         Versioning versioning =
                 new Versioning(
                         engine,
@@ -294,6 +302,10 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     }
 
     private @Nullable ConsensusError problemOf(SessionCommand.@Nullable Key key, Bytes command) {
+        ConsensusError suspended = suspension;
+        if (suspended != null) {
+            return suspended;
+        }
         if (lacksRows) {
             return new ConsensusError.Invalid(
                     "submit needs a state machine that starts empty, or a DurableStateMachine; this one has kept its state over a restart");
@@ -314,6 +326,10 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
     @Override
     public CompletionStage<ProposalResult> propose(Bytes command) {
+        ConsensusError suspended = suspension;
+        if (suspended != null) {
+            return CompletableFuture.completedFuture(new ProposalResult.Refused(suspended));
+        }
         return SessionCommand.isMarked(command)
                 ? CompletableFuture.completedFuture(
                         new ProposalResult.Refused(
@@ -361,6 +377,10 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
     @Override
     public Optional<String> writeProblem() {
+        ConsensusError suspended = suspension;
+        if (suspended != null) {
+            return Optional.of(suspended.message());
+        }
         if (context.storage().lacksSpace()) {
             return Optional.of(
                     "its log has no space for its next segment; enlarge the disk, or delete other files on it");
@@ -374,6 +394,26 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
             failure = failure == null ? error : failure;
         }
         refuseAll(error);
+    }
+
+    /**
+     * Fails the pending commands, and until {@link #resume} all requests that need the group.
+     * Internal.
+     *
+     * @hidden
+     */
+    public void suspend(ConsensusError why) {
+        suspension = why;
+        running().submitter.giveUp(why);
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    public void resume() {
+        suspension = null;
     }
 
     private void refuseAll(ConsensusError error) {

@@ -432,14 +432,7 @@ final class Submitter {
      */
     private void endSession(String reason, List<Runnable> actions) {
         if (session != null) {
-            ConsensusError unknown =
-                    new ConsensusError.LeadershipLost(
-                            reason + "; the command may have taken effect");
-            session.forEach(
-                    (submission, sequence) -> {
-                        window.onFailed(submission.command().size());
-                        complete(submission, () -> submission.fail(unknown), actions);
-                    });
+            failInFlight(session, unknownOutcome(reason), actions);
             session = null;
         }
     }
@@ -522,6 +515,36 @@ final class Submitter {
             failUnsent(error, actions);
         }
         actions.forEach(Runnable::run);
+    }
+
+    /**
+     * Fails the pending commands. The session stays, as after a timeout, so that none of them takes
+     * effect after a later command.
+     */
+    void giveUp(ConsensusError why) {
+        List<Runnable> actions = new ArrayList<>();
+        synchronized (this) {
+            ClientSession open = session;
+            if (open != null) {
+                failInFlight(open, unknownOutcome(why.message()), actions);
+            }
+            failUnsent(why, actions);
+        }
+        actions.forEach(Runnable::run);
+    }
+
+    private void failInFlight(ClientSession open, ConsensusError error, List<Runnable> actions) {
+        for (long sequence = open.acknowledged() + 1; sequence <= open.last(); sequence++) {
+            Submission submission = open.get(sequence);
+            if (submission != null) {
+                open.remove(sequence);
+                complete(submission, () -> submission.fail(error), actions);
+            }
+        }
+    }
+
+    private static ConsensusError unknownOutcome(String reason) {
+        return new ConsensusError.LeadershipLost(reason + "; the command may have taken effect");
     }
 
     private void failUnsent(ConsensusError error, List<Runnable> actions) {

@@ -128,7 +128,8 @@ class RetriesRaceTest {
     private static final class Reads {
         final QueuedLanes lanes = new QueuedLanes();
         final QueuedEngine engine = new QueuedEngine(new Echo());
-        final ReadRetries retries = new ReadRetries(engine, lanes, Duration.ofSeconds(1), 10);
+        final ReadRetries retries =
+                new ReadRetries(engine, lanes, Duration.ofSeconds(1), 10, () -> null);
         final List<CompletionStage<ReadResult>> results = new ArrayList<>();
 
         Reads() {

@@ -131,7 +131,7 @@ class VersioningRaceTest {
                         engine,
                         new ReplicatedContext(state, new SessionRows(false), () -> 0),
                         null,
-                        new ReadRetries(engine, lanes, TIMEOUT, 10),
+                        new ReadRetries(engine, lanes, TIMEOUT, 10, () -> null),
                         polls,
                         TIMEOUT,
                         lanes::nanoTime);
