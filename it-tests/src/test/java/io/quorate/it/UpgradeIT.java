@@ -3,6 +3,7 @@ package io.quorate.it;
 import static io.quorate.it.Polling.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
@@ -13,11 +14,14 @@ import java.io.File;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Processes of released builds beside those of this one. */
 @Tag("slow")
@@ -25,14 +29,32 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UpgradeIT {
 
     private static final Path NEW = Checkout.root();
+    private static final String OLDEST_PEER = "0.4.0";
 
     @TempDir Path directory;
 
+    /** The last release, and the oldest one that may be a peer. */
+    static Stream<Arguments> servers() {
+        return Stream.of(
+                arguments(Release.last(), "raft", "grpc", "paxos"),
+                arguments(Release.last(), "paxos", "thrift", "raft"),
+                arguments(Release.of(OLDEST_PEER), "raft", "grpc", "paxos"));
+    }
+
+    static Stream<Arguments> replicas() {
+        return Stream.of(Release.last(), Release.of(OLDEST_PEER))
+                .flatMap(
+                        release ->
+                                Stream.of(
+                                        arguments(release, "raft", "thrift"),
+                                        arguments(release, "paxos", "grpc")));
+    }
+
     @ParameterizedTest
-    @CsvSource({"raft, grpc, paxos", "paxos, thrift, raft"})
-    void serversOfTheLastReleaseWorkBesideNewOnes(
-            String engine, String transport, String otherEngine) throws Exception {
-        Path old = Release.last().checkout();
+    @MethodSource("servers")
+    void releasedServersWorkBesideNewOnes(
+            Release release, String engine, String transport, String otherEngine) throws Exception {
+        Path old = release.checkout();
         try (MixedCluster cluster = new MixedCluster(directory, old, engine, transport)) {
             cluster.up(old);
             cluster.addNamespace("shop", otherEngine);
@@ -125,8 +147,8 @@ class UpgradeIT {
 
     /** Two replicas, so that each decision needs both builds. */
     @ParameterizedTest
-    @CsvSource({"raft, thrift", "paxos, grpc"})
-    void aReplicaOfTheLastReleaseWorksBesideANewOne(String engine, String transport)
+    @MethodSource("replicas")
+    void aReleasedReplicaWorksBesideANewOne(Release release, String engine, String transport)
             throws Exception {
         List<Integer> ports = UnusedPorts.find(2);
         String[] arguments = {
@@ -137,7 +159,7 @@ class UpgradeIT {
             "127.0.0.1:" + ports.get(1)
         };
         String classPath =
-                Release.last().checkout()
+                release.checkout()
                         + "/cli/target/quorate/lib/*"
                         + File.pathSeparator
                         + NEW
