@@ -33,12 +33,15 @@ class UpgradeIT {
 
     @TempDir Path directory;
 
-    /** The last release, and the oldest one that may be a peer. */
+    /** The last release, and the oldest one that may be a peer. The soak tries all pairs. */
     static Stream<Arguments> servers() {
+        Release oldest = Release.of(OLDEST_PEER);
         return Stream.of(
-                arguments(Release.last(), "raft", "grpc", "paxos"),
-                arguments(Release.last(), "paxos", "thrift", "raft"),
-                arguments(Release.of(OLDEST_PEER), "raft", "grpc", "paxos"));
+                        arguments(Release.last(), "raft", "grpc", "paxos"),
+                        arguments(oldest, "paxos", "thrift", "raft"),
+                        arguments(Release.last(), "paxos", "thrift", "raft"),
+                        arguments(oldest, "raft", "grpc", "paxos"))
+                .limit(Boolean.getBoolean("quorate.soak") ? 4 : 2);
     }
 
     static Stream<Arguments> replicas() {
