@@ -8,8 +8,8 @@ import io.quorate.admin.status.GroupStatuses;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,7 +24,7 @@ public final class ApplicationPages implements AutoCloseable {
     private static final Pattern GROUP_PATH = Pattern.compile("/groups/(\\d{1,9})(/.*)?");
 
     /** How long the pages of a group are kept after its last request. */
-    private static final Duration IDLE_MAX = Duration.ofMinutes(10);
+    private static final long IDLE_SECONDS_MAX = 600;
 
     private static final String INDEX =
             """
@@ -41,7 +41,7 @@ public final class ApplicationPages implements AutoCloseable {
     private final ApplicationPort port;
     private final Guard guard;
     private final Cache<GroupStatus, Pages> pages =
-            CacheBuilder.newBuilder().expireAfterAccess(IDLE_MAX).build();
+            CacheBuilder.newBuilder().expireAfterAccess(IDLE_SECONDS_MAX, TimeUnit.SECONDS).build();
     private final HttpFrontEnd http;
 
     /**

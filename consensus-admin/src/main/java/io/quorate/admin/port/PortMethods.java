@@ -1,6 +1,5 @@
 package io.quorate.admin.port;
 
-import com.google.common.collect.Comparators;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import io.grpc.HandlerRegistry;
@@ -41,7 +40,9 @@ import io.quorate.kv.v1.PingRequest;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -115,7 +116,7 @@ final class PortMethods extends HandlerRegistry {
                     .status(
                             call.recipient(),
                             request,
-                            Comparators.min(call.patience(), STATUS_TIMEOUT));
+                            Collections.min(List.of(call.patience(), STATUS_TIMEOUT)));
         }
         Optional<CallFailure> refusal = adminRefusal(call, "a digest");
         return refusal.isPresent()
