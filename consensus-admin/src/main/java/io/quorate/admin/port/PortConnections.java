@@ -9,6 +9,7 @@ import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.net.SocketAddress;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +27,7 @@ final class PortConnections extends ChannelInboundHandlerAdapter {
     /** The connections on which no call was allowed yet, oldest first. */
     private final Set<Channel> strangers = new LinkedHashSet<>();
 
-    private int open;
+    private final Set<Channel> open = new LinkedHashSet<>();
 
     /** Creates the channel at which the port listens. */
     ServerChannel newListener() {
@@ -38,25 +39,34 @@ final class PortConnections extends ChannelInboundHandlerAdapter {
     @Override
     public synchronized void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel channel = (Channel) accepted;
-        if (open >= CONNECTIONS_MAX) {
+        if (open.size() >= CONNECTIONS_MAX) {
             Optional<Channel> oldest = strangers.stream().findFirst();
             if (oldest.isEmpty()) {
                 channel.unsafe().closeForcibly();
                 return;
             }
             strangers.remove(oldest.get());
-            // Bypasses gRPC's graceful close, which waits for the caller.
-            oldest.get().unsafe().close(oldest.get().voidPromise());
+            close(oldest.get());
         }
-        open++;
+        open.add(channel);
         strangers.add(channel);
         channel.closeFuture().addListener(closed -> onClosed(channel));
         context.fireChannelRead(channel);
     }
 
     private synchronized void onClosed(Channel channel) {
-        open--;
+        open.remove(channel);
         strangers.remove(channel);
+    }
+
+    /** Closes all connections. Only the event loop may call this. */
+    synchronized void closeAll() {
+        List.copyOf(open).forEach(PortConnections::close);
+    }
+
+    /** Bypasses gRPC's graceful close, which waits for the caller. */
+    private static void close(Channel channel) {
+        channel.unsafe().close(channel.voidPromise());
     }
 
     /** Keeps a connection from being replaced, since a call was allowed on it. */

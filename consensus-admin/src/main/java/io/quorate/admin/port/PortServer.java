@@ -55,6 +55,7 @@ final class PortServer implements AutoCloseable {
     private final ThreadSet threads = new ThreadSet();
     private final EventLoopGroup network;
     private final ExecutorService calls;
+    private final PortConnections connections;
     private final Server server;
 
     /**
@@ -67,6 +68,7 @@ final class PortServer implements AutoCloseable {
             Optional<SSLContext> tls,
             HandlerRegistry methods,
             PortConnections connections) {
+        this.connections = connections;
         HostPort address = settings.address();
         InetSocketAddress socket = new InetSocketAddress(address.host(), address.port());
         if (socket.isUnresolved()) {
@@ -147,6 +149,8 @@ final class PortServer implements AutoCloseable {
     }
 
     private void stopServer() {
+        // With TLS, gRPC logs a stack trace for each connection whose calls it has to cancel.
+        network.execute(connections::closeAll);
         server.shutdownNow();
         try {
             server.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);

@@ -54,6 +54,7 @@ final class PeerServer {
 
     private final GrpcContext context;
     private final HostPort address;
+    private final ServerSockets sockets = new ServerSockets();
     private final Server server;
 
     /**
@@ -86,7 +87,7 @@ final class PeerServer {
                 NettyServerBuilder.forAddress(bind)
                         .bossEventLoopGroup(context.threads().server())
                         .workerEventLoopGroup(context.threads().server())
-                        .channelFactory(unknown::newListener)
+                        .channelFactory(() -> sockets.newListener(unknown))
                         .withOption(ChannelOption.SO_REUSEADDR, true)
                         .withChildOption(READ_BUFFERS, reads())
                         .directExecutor()
@@ -145,6 +146,9 @@ final class PeerServer {
 
     /** Cancels all calls and releases the port, and waits for that until the deadline. */
     void close(long deadlineNanos) {
+        // gRPC would close TLS before it has written the resets of open calls, and log that
+        // failure.
+        context.threads().server().execute(sockets::closeAll);
         server.shutdownNow();
         try {
             server.awaitTermination(

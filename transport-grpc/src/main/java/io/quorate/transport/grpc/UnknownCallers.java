@@ -6,7 +6,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ServerChannel;
 import io.quorate.transport.net.SocketNetwork;
 import java.net.SocketAddress;
 import java.util.LinkedHashSet;
@@ -29,19 +28,12 @@ final class UnknownCallers extends ChannelInboundHandlerAdapter {
     /** The connections without a completed handshake, oldest first. */
     private final Set<Channel> channels = new LinkedHashSet<>();
 
-    /** Creates the channel at which the server listens. */
-    ServerChannel newListener() {
-        ServerChannel listener = GrpcThreads.newServerChannel();
-        listener.pipeline().addLast(this);
-        return listener;
-    }
-
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         if (channels.size() >= SocketNetwork.HANDSHAKING_MAX) {
             Channel oldest = channels.iterator().next();
             channels.remove(oldest);
-            close(oldest);
+            ServerSockets.close(oldest);
         }
         Channel channel = (Channel) accepted;
         channels.add(channel);
@@ -61,14 +53,9 @@ final class UnknownCallers extends ChannelInboundHandlerAdapter {
             if (!channels.contains(context.channel()) && context.channel().isOpen()) {
                 context.pipeline().remove(this);
             } else if (bytes > BYTES_MAX) {
-                close(context.channel());
+                ServerSockets.close(context.channel());
             }
         }
-    }
-
-    /** Bypasses gRPC's graceful close, which waits for the caller. */
-    private static void close(Channel channel) {
-        channel.unsafe().close(channel.voidPromise());
     }
 
     /**

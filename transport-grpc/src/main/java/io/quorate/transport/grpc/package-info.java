@@ -8,9 +8,9 @@
  * <ul>
  *   <li>Sending: {@code StreamOutbound}, {@code BatchStream}, {@code PeerNameResolver}, and {@code
  *       OutboundConnection}, which also turns compression on.
- *   <li>Receiving: {@code PeerServer}, {@code IncomingCalls}, {@code InboundStream}, {@code
- *       BatchReader}. {@code UnknownCallers} and {@code AnonymousCallLimit} limit callers that are
- *       no peers.
+ *   <li>Receiving: {@code PeerServer}, {@code ServerSockets}, {@code IncomingCalls}, {@code
+ *       InboundStream}, {@code BatchReader}. {@code UnknownCallers} and {@code AnonymousCallLimit}
+ *       limit callers that are no peers.
  *   <li>The protocol: {@code Wire}, the handshake's {@code GreetingCodec}, {@code Tls} and {@code
  *       Zstd}.
  * </ul>
