@@ -136,8 +136,7 @@ class LoggingTest {
                                         LogConfig.Format.TEXT,
                                         LogConfig.LINES_MAX),
                                 vote))
-                .contains(
-                        "node 2 voted (group 0, term 7, position 41): votes for node 3 in term 7");
+                .contains("node 2 voted (group 0, term 7, position 41): votes for node 3 in term 7");
         Map<String, Object> line =
                 JsonText.object(
                         log(
@@ -146,9 +145,27 @@ class LoggingTest {
                                         LogConfig.Format.JSON,
                                         LogConfig.LINES_MAX),
                                 vote));
-        assertThat(line.get("kvpList").toString())
+        // The manual describes this form, and programs parse it.
+        assertThat(line)
+                .containsOnlyKeys(
+                        "timestamp",
+                        "level",
+                        "threadName",
+                        "loggerName",
+                        "mdc",
+                        "kvpList",
+                        "formattedMessage",
+                        "throwable");
+        assertThat((List<?>) line.get("kvpList"))
+                .map(Object.class::cast)
                 .contains(
-                        "event", "voted", "node", "term", "epoch", "7", "position", "41", "leader");
+                        Map.of("event", "voted"),
+                        Map.of("node", 2.0),
+                        Map.of("group", 0.0),
+                        Map.of("term", 7.0),
+                        Map.of("epoch", 7.0),
+                        Map.of("position", 41.0),
+                        Map.of("leader", 3.0));
     }
 
     @Test
