@@ -11,6 +11,10 @@ module io.quorate.api {
     exports io.quorate.api.support;
     exports io.quorate.api.library to
             io.quorate.admin,
+            io.quorate.backup.s3store,
+            io.quorate.kv.grpc,
+            io.quorate.kv.thrift,
+            io.quorate.micrometer,
             io.quorate.paxos,
             io.quorate.raft,
             io.quorate.transport.grpc,

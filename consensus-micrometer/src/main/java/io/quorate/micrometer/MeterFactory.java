@@ -5,10 +5,21 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.quorate.api.library.Library;
+import io.quorate.api.library.LibraryCheck;
 import java.util.function.DoubleSupplier;
 
 /** Registers meters whose names begin with one prefix, and that share tags. */
 record MeterFactory(MeterRegistry registry, String prefix, Tags tags) {
+
+    /** Refuses a Micrometer that cannot remove meters. */
+    static void checkLibrary() {
+        LibraryCheck.of("the metrics", MeterFactory.class)
+                .needs(
+                        Library.MICROMETER,
+                        () -> MeterRegistry.class.getMethod("remove", Meter.class))
+                .enforce();
+    }
 
     MeterFactory tagged(String key, String value) {
         return new MeterFactory(registry, prefix, tags.and(key, value));

@@ -40,6 +40,7 @@ public final class ReplicaMetrics implements MeterBinder, AutoCloseable {
 
     @Override
     public void bindTo(MeterRegistry registry) {
+        MeterFactory.checkLibrary();
         ReplicaMeters meters = new ReplicaMeters(registry, tags, new Source(replica));
         ConcernMeters concerns =
                 new ConcernMeters(

@@ -39,6 +39,7 @@ public final class ReplicaNodeMetrics implements MeterBinder, AutoCloseable {
 
     @Override
     public void bindTo(MeterRegistry registry) {
+        MeterFactory.checkLibrary();
         bound.add(new NodeMeters(registry, tags, node));
     }
 

@@ -7,17 +7,13 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.library.Library;
+import io.quorate.api.library.LibraryCheck;
 import io.quorate.api.support.OpenParts;
 import io.quorate.kv.v1.StatusRequest;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Opens admin ports that speak gRPC, as the {@code quorate} command does. */
 public final class GrpcAdminPortProvider implements AdminPortProvider {
-
-    private static final String PART = "the admin port";
-    private static final Library GRPC = new Library("gRPC", "1.68.1", List.of("io.grpc.Status"));
 
     /** For {@link java.util.ServiceLoader}. */
     public GrpcAdminPortProvider() {}
@@ -39,13 +35,11 @@ public final class GrpcAdminPortProvider implements AdminPortProvider {
 
     @Override
     public Port open(Plan plan) {
-        SettingProblem.refuse(
-                Stream.of(
-                                Library.PROTOBUF.problem(
-                                        PART, () -> StatusRequest.getDefaultInstance()),
-                                GRPC.problem(PART, () -> StatusOr.class))
-                        .flatMap(Optional::stream)
-                        .toList());
+        LibraryCheck.ofShadedPart("the admin port", getClass())
+                .needs(Library.PROTOBUF, () -> StatusRequest.getDefaultInstance())
+                .needs(Library.GRPC, () -> StatusOr.class)
+                .needsWhatGrpcNeeds()
+                .enforce();
         PortSettings settings = new PortSettings(plan);
         SettingProblem.refuse(settings.problems());
         try {

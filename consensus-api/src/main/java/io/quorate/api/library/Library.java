@@ -11,61 +11,101 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A third-party library whose version the application chooses. Internal.
- *
- * <p>A library is judged by whether it has what a part needs, never by its version number: that
- * only serves the message.
- *
- * @param oldest the oldest version that is known to suffice
- * @param classes the name of one class in each of its jars
+ * A third-party library whose version the application chooses, with the oldest version that
+ * suffices. A library that parts need in different versions has a constant for each. Internal.
  */
-public record Library(String name, String oldest, List<String> classes) {
-
+public enum Library {
     /** Generated code refuses a Protobuf that is older than the compiler that the build uses. */
-    public static final Library PROTOBUF =
-            new Library("Protobuf", "4.34", List.of("com.google.protobuf.MessageLite"));
+    PROTOBUF("Protobuf", "4.34.0", true, "com.google.protobuf.MessageLite"),
+
+    GRPC(
+            "gRPC",
+            "1.68.1",
+            true,
+            "io.grpc.Status",
+            "io.grpc.internal.GrpcUtil",
+            "io.grpc.netty.NettyServerBuilder",
+            "io.grpc.protobuf.services.HealthStatusManager"),
+
+    GRPC_FOR_CLIENTS(GRPC, "1.70.0"),
+
+    NETTY(
+            "Netty",
+            "4.1.72",
+            true,
+            "io.netty.util.Version",
+            "io.netty.buffer.PooledByteBufAllocator",
+            "io.netty.channel.Channel",
+            "io.netty.channel.epoll.Epoll",
+            "io.netty.handler.ssl.SslContext",
+            "io.netty.handler.codec.http2.Http2Connection"),
+
+    /** What recent versions of gRPC need for TLS. */
+    NETTY_FOR_TLS(NETTY, "4.1.112"),
+
+    GUAVA("Guava", "20.0", true, "com.google.common.base.Preconditions"),
+    THRIFT("Thrift", "0.14.0", true, "org.apache.thrift.TException"),
+    ZSTD("zstd-jni", "1.5.2-5", false, "com.github.luben.zstd.Zstd"),
+    MICROMETER("Micrometer", "1.1.0", false, "io.micrometer.core.instrument.MeterRegistry"),
+    AWS_SDK("AWS SDK", "2.31.32", false, "software.amazon.awssdk.services.s3.S3Client");
 
     /** The last jar in the URL of a class: one that is nested in another, if there is one. */
     private static final Pattern JAR = Pattern.compile(".*/([^/!]+\\.jar)!/.*");
 
     private static final Pattern VERSION = Pattern.compile("-(\\d+\\.\\d+\\.\\d+)");
 
+    private final String title;
+    private final String oldest;
+    private final boolean isRelocated;
+
+    // A list from List.of is immutable.
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final List<String> classes;
+
     /**
-     * The {@link #problem} of an engine whose messages are Protobuf, whatever carries them. A group
-     * of one member sends none.
+     * @param isRelocated whether {@code quorate-shaded} has its own copy
+     * @param classes the name of one class in each of its jars
+     */
+    Library(String title, String oldest, boolean isRelocated, String... classes) {
+        this.title = title;
+        this.oldest = oldest;
+        this.isRelocated = isRelocated;
+        this.classes = List.of(classes);
+    }
+
+    Library(Library same, String oldest) {
+        this(same.title, oldest, same.isRelocated, same.classes.toArray(String[]::new));
+    }
+
+    /**
+     * Whether Protobuf is too old for an engine's messages, whatever carries them. A group of one
+     * member sends none.
+     *
+     * @param probe as for {@link LibraryCheck#needs}
      */
     public static Optional<SettingProblem> protobufProblem(
             String engine, Membership members, Callable<?> probe) {
         return members.members().size() == 1
                 ? Optional.empty()
-                : PROTOBUF.problem("the messages of the engine " + engine, probe);
+                : LibraryCheck.ofShadedPart(
+                                "the messages of the engine " + engine, probe.getClass())
+                        .needs(PROTOBUF, probe)
+                        .problems()
+                        .stream()
+                        .findFirst();
     }
 
-    /**
-     * Finds out whether the library is too old, or missing.
-     *
-     * @param part what needs the library, such as {@code the transport grpc}
-     * @param probe uses or looks up the newest thing that the part needs of it. It must be a
-     *     lambda, since a method reference would be linked before this method is called
-     */
-    public Optional<SettingProblem> problem(String part, Callable<?> probe) {
-        try {
-            probe.call();
-            return Optional.empty();
-        } catch (LinkageError | ReflectiveOperationException e) {
-            return Optional.of(
-                    new SettingProblem(
-                            name,
-                            oldest
-                                    + " or later is needed by "
-                                    + part
-                                    + ", but the application has "
-                                    + found(probe.getClass())
-                                    + "; upgrade it, or depend on io.quorate:quorate-shaded, which brings a relocated copy"));
-        } catch (Exception e) {
-            // The library has what was asked for. The part itself reports any other failure.
-            return Optional.empty();
-        }
+    /** Its name, for people. */
+    public String title() {
+        return title;
+    }
+
+    String oldest() {
+        return oldest;
+    }
+
+    boolean isRelocated() {
+        return isRelocated;
     }
 
     /** Names the jars in which {@code user} finds the library. */

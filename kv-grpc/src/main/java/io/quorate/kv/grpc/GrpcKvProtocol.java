@@ -1,10 +1,15 @@
 package io.quorate.kv.grpc;
 
+import io.grpc.NameResolver;
+import io.grpc.netty.GrpcSslContexts;
+import io.quorate.api.library.Library;
+import io.quorate.api.library.LibraryCheck;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
+import io.quorate.kv.v1.StatusRequest;
 
 /**
  * The client protocol {@code grpc}: the gRPC services {@code quorate.kv.v1.KvService}, {@code
@@ -36,7 +41,22 @@ public final class GrpcKvProtocol implements KvProtocol {
 
     @Override
     public KvConnection connect(String endpoint, KvSecurity security) {
+        checkLibraries(security);
         return new GrpcConnection(endpoint, security);
+    }
+
+    private static void checkLibraries(KvSecurity security) {
+        String part = "the client protocol grpc";
+        LibraryCheck.of(part, GrpcKvProtocol.class)
+                .needs(Library.PROTOBUF, () -> StatusRequest.getDefaultInstance())
+                .needs(Library.GRPC_FOR_CLIENTS, () -> NameResolver.Args.Key.class)
+                .needsWhatGrpcNeedsToConnect()
+                .enforce();
+        if (security.tls().isPresent()) {
+            LibraryCheck.of(part + " with TLS", GrpcKvProtocol.class)
+                    .needs(Library.NETTY_FOR_TLS, () -> GrpcSslContexts.forClient())
+                    .enforce();
+        }
     }
 
     @Override

@@ -1,10 +1,14 @@
 package io.quorate.kv.thrift;
 
+import io.quorate.api.library.Library;
+import io.quorate.api.library.LibraryCheck;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
+import io.quorate.kv.v1.StatusRequest;
+import org.apache.thrift.TConfiguration;
 
 /**
  * The client protocol {@code thrift}: the service {@code KvService} of {@code quorate_kv.thrift},
@@ -38,6 +42,10 @@ public final class ThriftKvProtocol implements KvProtocol {
 
     @Override
     public KvConnection connect(String endpoint, KvSecurity security) {
+        LibraryCheck.of("the client protocol thrift", getClass())
+                .needs(Library.PROTOBUF, () -> StatusRequest.getDefaultInstance())
+                .needs(Library.THRIFT, () -> TConfiguration.class)
+                .enforce();
         return new ThriftConnection(endpoint, security, threads);
     }
 

@@ -28,10 +28,10 @@ class OldLibrariesIT {
                         "raft-thrift-1-admin",
                         "paxos-thrift-1");
 
-        assertRefused(said, "raft-thrift-3", "Protobuf 4.34", "protobuf-java-3.25.5");
-        assertRefused(said, "paxos-thrift-3", "Protobuf 4.34", "protobuf-java-3.25.5");
-        assertRefused(said, "raft-grpc-1", "Protobuf 4.34", "protobuf-java-3.25.5");
-        assertRefused(said, "raft-thrift-1-admin", "Protobuf 4.34", "protobuf-java-3.25.5");
+        assertRefused(said, "raft-thrift-3", "Protobuf 4.34.0", "protobuf-java-3.25.5");
+        assertRefused(said, "paxos-thrift-3", "Protobuf 4.34.0", "protobuf-java-3.25.5");
+        assertRefused(said, "raft-grpc-1", "Protobuf 4.34.0", "protobuf-java-3.25.5");
+        assertRefused(said, "raft-thrift-1-admin", "Protobuf 4.34.0", "protobuf-java-3.25.5");
         assertThat(said).contains("raft-thrift-1: the sum is 42", "paxos-thrift-1: the sum is 42");
     }
 
@@ -44,8 +44,8 @@ class OldLibrariesIT {
                         "raft-thrift-3");
 
         assertRefused(said, "raft-grpc-3", "gRPC 1.68.1", "grpc-api-1.60.0");
-        assertRefused(said, "raft-grpc-3", "Netty 4.1.52", "netty-buffer-4.1.51.Final");
-        assertRefused(said, "raft-thrift-3", "Thrift 0.14", "libthrift-0.13.0");
+        assertRefused(said, "raft-grpc-3", "Netty 4.1.72", "netty-buffer-4.1.51.Final");
+        assertRefused(said, "raft-thrift-3", "Thrift 0.14.0", "libthrift-0.13.0");
     }
 
     @Test

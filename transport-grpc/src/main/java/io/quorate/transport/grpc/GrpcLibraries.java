@@ -1,85 +1,72 @@
 package io.quorate.transport.grpc;
 
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import io.grpc.LoadBalancerProvider;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.StatusOr;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
-import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.util.concurrent.FastThreadLocal;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.SettingProblem;
+import io.quorate.api.Settings;
 import io.quorate.api.library.Library;
+import io.quorate.api.library.LibraryCheck;
 import io.quorate.transport.grpc.v1.Hello;
-import java.util.ArrayList;
+import io.quorate.transport.net.NetSettings;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks that the application's Protobuf, gRPC and Netty can carry this transport. */
+/** Checks that the application's libraries can carry this transport. */
 final class GrpcLibraries {
 
     private static final Logger LOG = LoggerFactory.getLogger(GrpcLibraries.class);
     private static final String PART = "the transport grpc";
-    private static final String ALLOCATOR = "io.netty.buffer.PooledByteBufAllocator";
-
-    private static final Library GRPC =
-            new Library(
-                    "gRPC",
-                    "1.68.1",
-                    List.of(
-                            "io.grpc.Status",
-                            "io.grpc.internal.GrpcUtil",
-                            "io.grpc.netty.NettyServerBuilder",
-                            "io.grpc.protobuf.services.HealthStatusManager"));
-
-    private static final Library NETTY =
-            new Library(
-                    "Netty",
-                    "4.1.52",
-                    List.of(
-                            "io.netty.util.Version",
-                            ALLOCATOR,
-                            "io.netty.channel.Channel",
-                            "io.netty.channel.epoll.Epoll",
-                            "io.netty.handler.ssl.SslContext",
-                            "io.netty.handler.codec.http2.Http2Connection"));
-
-    /** What recent versions of gRPC need for TLS. */
-    private static final Library NETTY_FOR_TLS = new Library("Netty", "4.1.112", NETTY.classes());
 
     private GrpcLibraries() {}
 
-    static List<SettingProblem> problems(boolean hasTls) {
-        List<SettingProblem> problems = new ArrayList<>();
-        Library.PROTOBUF.problem(PART, () -> Hello.getDefaultInstance()).ifPresent(problems::add);
-        GRPC.problem(PART, () -> List.of(StatusOr.class, ProtoReflectionServiceV1.class))
-                .ifPresent(problems::add);
-        NETTY.problem(PART, () -> allocatorOfGrpc())
-                .or(() -> hasTls && problems.isEmpty() ? tlsProblem() : Optional.empty())
-                .ifPresent(problems::add);
-        return problems;
+    static List<SettingProblem> problems(Settings settings) {
+        boolean usesZstd = NetSettings.usesZstd(settings);
+        List<SettingProblem> problems =
+                LibraryCheck.ofShadedPart(PART, GrpcLibraries.class)
+                        .needs(Library.PROTOBUF, () -> Hello.getDefaultInstance())
+                        .needs(
+                                Library.GRPC,
+                                () -> List.of(StatusOr.class, ProtoReflectionServiceV1.class))
+                        .needsWhatGrpcNeedsToConnect()
+                        .needs(Library.ZSTD, () -> zstdProbe(usesZstd))
+                        .problems();
+        return problems.isEmpty() && NetSettings.usesTls(settings) ? tlsProblems() : problems;
     }
 
-    /** Looks up the constructor with which gRPC creates its buffer pool. */
-    private static Object allocatorOfGrpc() throws ReflectiveOperationException {
-        Class<?> number = int.class;
-        return Class.forName(ALLOCATOR, false, GrpcLibraries.class.getClassLoader())
-                .getConstructor(
-                        boolean.class,
-                        number,
-                        number,
-                        number,
-                        number,
-                        number,
-                        number,
-                        boolean.class);
+    /** The codec is always registered, but only compressed batches need all of it. */
+    private static Object zstdProbe(boolean isUsed) throws NoSuchMethodException {
+        Class<?> reader = ZstdInputStreamNoFinalizer.class;
+        return isUsed ? reader.getMethod("setLongMax", int.class) : reader;
     }
 
-    private static Optional<SettingProblem> tlsProblem() {
-        return NETTY_FOR_TLS.problem(
-                PART + " with TLS", () -> GrpcSslContexts.configure(SslContextBuilder.forClient()));
+    private static List<SettingProblem> tlsProblems() {
+        return LibraryCheck.ofShadedPart(PART + " with TLS", GrpcLibraries.class)
+                .needs(Library.NETTY_FOR_TLS, () -> onHostThread(() -> GrpcSslContexts.forClient()))
+                .problems();
+    }
+
+    /**
+     * Sets up TLS on a thread of the application, and removes the thread-local variables that this
+     * leaves there, of which servlet containers warn. A thread that had some uses Netty itself.
+     */
+    static <T> T onHostThread(Supplier<T> setup) {
+        boolean usesNetty = FastThreadLocal.size() > 0;
+        try {
+            return setup.get();
+        } finally {
+            if (!usesNetty) {
+                FastThreadLocal.removeAll();
+            }
+        }
     }
 
     /**
@@ -108,11 +95,11 @@ final class GrpcLibraries {
 
     /** Only warns, since many mixtures work. */
     static void warnIfMixed() {
-        for (Library library : List.of(GRPC, NETTY)) {
+        for (Library library : List.of(Library.GRPC, Library.NETTY)) {
             if (library.isMixed(GrpcLibraries.class)) {
                 LOG.warn(
                         "the jars of {} differ in their versions, and may not work together: {}; import its BOM, or depend on io.quorate:quorate-shaded",
-                        library.name(),
+                        library.title(),
                         library.found(GrpcLibraries.class));
             }
         }
@@ -124,9 +111,9 @@ final class GrpcLibraries {
                 new ConsensusError.Invalid(
                         PART
                                 + " cannot run on "
-                                + GRPC.found(GrpcLibraries.class)
+                                + Library.GRPC.found(GrpcLibraries.class)
                                 + " and "
-                                + NETTY.found(GrpcLibraries.class)
+                                + Library.NETTY.found(GrpcLibraries.class)
                                 + " ("
                                 + cause
                                 + "); give all jars of gRPC one version, and all of Netty, or depend on io.quorate:quorate-shaded"),

@@ -1,6 +1,5 @@
 package io.quorate.transport.grpc;
 
-import io.netty.util.concurrent.FastThreadLocal;
 import io.quorate.api.CertificateIdentity;
 import io.quorate.api.CertificateValidity;
 import io.quorate.api.ClusterId;
@@ -19,7 +18,6 @@ import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Creates transports over gRPC. Addresses are {@code host:port}.
@@ -67,8 +65,7 @@ public final class GrpcTransportProvider implements TransportProvider {
 
     @Override
     public List<SettingProblem> fileProblems(Settings settings, ClusterId cluster, NodeId self) {
-        List<SettingProblem> tooOld =
-                onHostThread(() -> GrpcLibraries.problems(NetSettings.usesTls(settings)));
+        List<SettingProblem> tooOld = GrpcLibraries.problems(settings);
         return tooOld.isEmpty() ? NetSettings.fileProblems(settings, cluster, self) : tooOld;
     }
 
@@ -101,7 +98,7 @@ public final class GrpcTransportProvider implements TransportProvider {
                 settings.tls()
                         .map(
                                 files ->
-                                        onHostThread(
+                                        GrpcLibraries.onHostThread(
                                                 () ->
                                                         new Tls(
                                                                 files,
@@ -113,20 +110,5 @@ public final class GrpcTransportProvider implements TransportProvider {
                 settings,
                 new GrpcNetwork(tls, Math.toIntExact(context.settings().size(FLOW_WINDOW))),
                 Optional.ofNullable(tls).map(Tls::reload));
-    }
-
-    /**
-     * Sets up TLS on a thread of the application, and removes the thread-local variables that this
-     * leaves there, of which servlet containers warn. A thread that had some uses Netty itself.
-     */
-    private static <T> T onHostThread(Supplier<T> setup) {
-        boolean usesNetty = FastThreadLocal.size() > 0;
-        try {
-            return setup.get();
-        } finally {
-            if (!usesNetty) {
-                FastThreadLocal.removeAll();
-            }
-        }
     }
 }

@@ -229,6 +229,11 @@ public record NetSettings(
         return !compression.equals(NONE);
     }
 
+    /** Whether the settings ask for batches that are compressed with Zstandard. */
+    public static boolean usesZstd(Settings settings) {
+        return settings.text(COMPRESSION).equals("zstd");
+    }
+
     /** Whether the settings name any file for TLS. */
     public static boolean usesTls(Settings settings) {
         return !settings.text(TLS_CERTIFICATE).isEmpty()

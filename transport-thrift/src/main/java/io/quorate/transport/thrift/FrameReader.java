@@ -88,23 +88,28 @@ final class FrameReader {
                             + " are allowed");
         }
         byte[] plain = new byte[size];
-        if (unpack(packed.zstd, plain) != size) {
+        if (Decompressor.unpack(packed.zstd, plain) != size) {
             throw invalid("a compressed batch that does not unpack to its " + size + " bytes");
         }
         return Wire.reader(plain);
     }
 
-    /**
-     * Decompresses into {@code plain}, and returns the size; negative if {@code zstd} is invalid or
-     * {@code plain} too small.
-     */
-    private static long unpack(ByteBuffer zstd, byte[] plain) {
-        int offset = zstd.arrayOffset() + zstd.position();
-        try {
-            return Zstd.decompressByteArray(
-                    plain, 0, plain.length, zstd.array(), offset, zstd.remaining());
-        } catch (ZstdException e) {
-            return -1;
+    /** A class of its own, so that only a compressed batch loads zstd-jni. */
+    private static final class Decompressor {
+        private Decompressor() {}
+
+        /**
+         * Decompresses into {@code plain}, and returns the size; negative if {@code zstd} is
+         * invalid or {@code plain} too small.
+         */
+        static long unpack(ByteBuffer zstd, byte[] plain) {
+            int offset = zstd.arrayOffset() + zstd.position();
+            try {
+                return Zstd.decompressByteArray(
+                        plain, 0, plain.length, zstd.array(), offset, zstd.remaining());
+            } catch (ZstdException e) {
+                return -1;
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.transport.thrift;
 
+import com.github.luben.zstd.ZstdException;
 import io.quorate.api.CertificateIdentity;
 import io.quorate.api.CertificateValidity;
 import io.quorate.api.ClusterId;
@@ -13,6 +14,7 @@ import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportProvider;
 import io.quorate.api.library.Library;
+import io.quorate.api.library.LibraryCheck;
 import io.quorate.transport.net.NetSettings;
 import io.quorate.transport.net.NetTransport;
 import java.util.List;
@@ -21,9 +23,6 @@ import org.apache.thrift.TConfiguration;
 
 /** Creates transports over Thrift. Addresses are {@code host:port}. */
 public final class ThriftTransportProvider implements TransportProvider {
-
-    private static final Library THRIFT =
-            new Library("Thrift", "0.14", List.of("org.apache.thrift.TException"));
 
     @Override
     public String name() {
@@ -52,9 +51,14 @@ public final class ThriftTransportProvider implements TransportProvider {
 
     @Override
     public List<SettingProblem> fileProblems(Settings settings, ClusterId cluster, NodeId self) {
-        return THRIFT.problem("the transport thrift", () -> TConfiguration.class)
-                .map(List::of)
-                .orElseGet(() -> NetSettings.fileProblems(settings, cluster, self));
+        LibraryCheck check =
+                LibraryCheck.ofShadedPart("the transport thrift", getClass())
+                        .needs(Library.THRIFT, () -> TConfiguration.class);
+        if (NetSettings.usesZstd(settings)) {
+            check.needs(Library.ZSTD, () -> ZstdException.class);
+        }
+        List<SettingProblem> tooOld = check.problems();
+        return tooOld.isEmpty() ? NetSettings.fileProblems(settings, cluster, self) : tooOld;
     }
 
     @Override

@@ -3,12 +3,15 @@ package io.quorate.backup.s3;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
+import io.quorate.api.library.Library;
+import io.quorate.api.library.LibraryCheck;
 import io.quorate.backup.store.ObjectStore;
 import io.quorate.backup.store.ObjectStoreProvider;
 import java.util.List;
 import java.util.Optional;
+import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
 
-/** Provides the store {@code s3}. Loads no class of the AWS SDK before a store is used. */
+/** Provides the store {@code s3}. Loads no class of the AWS SDK before a store is opened. */
 public final class S3StoreProvider implements ObjectStoreProvider {
 
     @Override
@@ -38,6 +41,9 @@ public final class S3StoreProvider implements ObjectStoreProvider {
 
     @Override
     public ObjectStore open(String location, Settings settings) {
+        LibraryCheck.of("backups to S3", getClass())
+                .needs(Library.AWS_SDK, () -> LegacyMd5Plugin.class)
+                .enforce();
         return new S3Store(S3Location.of(location), new S3Settings(settings, System.getenv()));
     }
 }
