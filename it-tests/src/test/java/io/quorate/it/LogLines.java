@@ -3,6 +3,8 @@ package io.quorate.it;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
 import java.util.HashMap;
 import java.util.List;
@@ -10,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
 
-/** Records what one class logs at the level INFO and above. */
+/** Records what one class or package logs at the level INFO and above. */
 final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
 
     record Line(String text, Map<String, Object> fields) {
@@ -23,6 +25,10 @@ final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseabl
     private final List<Line> lines = new CopyOnWriteArrayList<>();
 
     LogLines(Class<?> source) {
+        this(source.getName());
+    }
+
+    LogLines(String source) {
         logger = (Logger) LoggerFactory.getLogger(source);
         logger.setLevel(Level.INFO);
         logger.setAdditive(false);
@@ -36,7 +42,9 @@ final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseabl
         if (event.getKeyValuePairs() != null) {
             event.getKeyValuePairs().forEach(pair -> fields.put(pair.key, pair.value));
         }
-        lines.add(new Line(event.getFormattedMessage(), fields));
+        IThrowableProxy thrown = event.getThrowableProxy();
+        String trace = thrown == null ? "" : "\n" + ThrowableProxyUtil.asString(thrown);
+        lines.add(new Line(event.getFormattedMessage() + trace, fields));
     }
 
     List<Line> all() {

@@ -11,6 +11,7 @@ import io.quorate.process.UnusedPorts;
 import io.quorate.testing.Checkout;
 import java.io.BufferedReader;
 import java.io.File;
+import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
@@ -153,24 +154,9 @@ class UpgradeIT {
     @MethodSource("replicas")
     void aReleasedReplicaWorksBesideANewOne(Release release, String engine, String transport)
             throws Exception {
-        List<Integer> ports = UnusedPorts.find(2);
-        String[] arguments = {
-            directory.toString(),
-            engine,
-            transport,
-            "127.0.0.1:" + ports.get(0),
-            "127.0.0.1:" + ports.get(1)
-        };
-        String classPath =
-                release.checkout()
-                        + "/cli/target/quorate/lib/*"
-                        + File.pathSeparator
-                        + NEW
-                        + "/it-tests/target/test-classes";
-        List<String> command = OutsideProjects.java("-cp", classPath, NotesProcess.class.getName());
-        command.addAll(List.of(arguments));
+        String[] arguments = argumentsOfTwo(engine, transport);
         Process old =
-                new ProcessBuilder(command)
+                new ProcessBuilder(commandOf(release, NotesProcess.class, arguments))
                         .redirectError(directory.resolve("old.log").toFile())
                         .start();
         RecordedApplication.Notes notes = new RecordedApplication.Notes();
@@ -200,5 +186,50 @@ class UpgradeIT {
         } finally {
             old.destroyForcibly().waitFor();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft", "paxos"})
+    void aGroupThatHasStoppedAtACheckedExceptionStartsAgain(String engine) throws Exception {
+        String[] arguments = argumentsOfTwo(engine, "thrift");
+        assertThat(
+                        OutsideProjects.run(
+                                directory,
+                                "",
+                                commandOf(Release.of("0.5.0"), OverdraftProcess.class, arguments)))
+                .contains("the balance is too low");
+
+        OverdraftProcess.Account account = new OverdraftProcess.Account();
+        try (Replica first = NotesProcess.start(1, account, arguments);
+                Replica second = NotesProcess.start(2, new OverdraftProcess.Account(), arguments)) {
+            assertThat(first.typed(account).submit("next").toCompletableFuture().join())
+                    .isEqualTo("2");
+            assertThat(second.admin().digest().toCompletableFuture().join().isEqual()).isTrue();
+        }
+    }
+
+    private String[] argumentsOfTwo(String engine, String transport) throws IOException {
+        List<Integer> ports = UnusedPorts.find(2);
+        return new String[] {
+            directory.toString(),
+            engine,
+            transport,
+            "127.0.0.1:" + ports.get(0),
+            "127.0.0.1:" + ports.get(1)
+        };
+    }
+
+    /** Runs a class of these tests on the jars of a release. */
+    private static List<String> commandOf(Release release, Class<?> main, String... arguments)
+            throws Exception {
+        String classPath =
+                release.checkout()
+                        + "/cli/target/quorate/lib/*"
+                        + File.pathSeparator
+                        + NEW
+                        + "/it-tests/target/test-classes";
+        List<String> command = OutsideProjects.java("-cp", classPath, main.getName());
+        command.addAll(List.of(arguments));
+        return command;
     }
 }

@@ -136,7 +136,8 @@ class LoggingTest {
                                         LogConfig.Format.TEXT,
                                         LogConfig.LINES_MAX),
                                 vote))
-                .contains("node 2 voted (group 0, term 7, position 41): votes for node 3 in term 7");
+                .contains(
+                        "node 2 voted (group 0, term 7, position 41): votes for node 3 in term 7");
         Map<String, Object> line =
                 JsonText.object(
                         log(
