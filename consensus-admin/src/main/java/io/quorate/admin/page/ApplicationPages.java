@@ -40,8 +40,12 @@ public final class ApplicationPages implements AutoCloseable {
     private final GroupStatuses statuses;
     private final ApplicationPort port;
     private final Guard guard;
+
+    // The replacement for this deprecated API is missing in Guava 20, which an application may use.
+    @SuppressWarnings("deprecation")
     private final Cache<GroupStatus, Pages> pages =
             CacheBuilder.newBuilder().expireAfterAccess(IDLE_SECONDS_MAX, TimeUnit.SECONDS).build();
+
     private final HttpFrontEnd http;
 
     /**
