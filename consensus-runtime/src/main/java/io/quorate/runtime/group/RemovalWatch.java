@@ -41,6 +41,7 @@ public final class RemovalWatch {
     private static final String TOPIC = "confirmed-members";
     private static final Duration PERIOD = Duration.ofMillis(500);
     private static final Duration SLEEPING_PERIOD = Duration.ofSeconds(5);
+    private static final int SLEEPING_DOUBLINGS_MAX = 4;
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
     private static final long SILENCE_MILLIS_MAX = 1_000;
 
@@ -57,6 +58,11 @@ public final class RemovalWatch {
 
     private boolean wasInDoubt;
     private int openQuestions;
+
+    /**
+     * How often it has asked while asleep. A node may have thousands of groups without a leader.
+     */
+    private int sleepingRounds;
 
     private RemovalWatch(Group group, BooleanSupplier isAsleep) {
         this.group = group;
@@ -114,13 +120,15 @@ public final class RemovalWatch {
         boolean sleeps = isAsleep.getAsBoolean();
         if (status.failure().isPresent() || (sleeps && status.leader().isPresent())) {
             wasInDoubt = false;
+            sleepingRounds = 0;
             return;
         }
-        alarm.ringWithin((sleeps ? SLEEPING_PERIOD : PERIOD).toNanos());
+        alarm.ringWithin(sleeps ? SLEEPING_PERIOD.toNanos() << sleepingRounds : PERIOD.toNanos());
         update(status);
         boolean isInDoubt = without == null && isInDoubt(status);
         // An election is usually over before the second look.
         if (isInDoubt && wasInDoubt && openQuestions == 0) {
+            sleepingRounds = sleeps ? Math.min(sleepingRounds + 1, SLEEPING_DOUBLINGS_MAX) : 0;
             status.membership().members().stream()
                     .map(Member::id)
                     .filter(node -> !node.equals(self))
