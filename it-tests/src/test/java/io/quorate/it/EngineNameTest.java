@@ -4,6 +4,7 @@ import static io.quorate.it.NodeCluster.join;
 import static io.quorate.it.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
@@ -12,7 +13,10 @@ import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -130,15 +134,46 @@ class EngineNameTest {
     }
 
     @Test
-    void aFounderDoesNotTakeTheEngineOfAnother() throws Exception {
+    void aFounderDoesNotTakeTheEngineOfAnotherAndFoundsBesideItOnlyOnRequest() throws Exception {
         try (ReplicaGroup group = group("raft", "inmemory")) {
             group.start(1);
             name("paxos");
             group.start(2, 3);
 
-            join(group.at(2).submit("a"));
+            // They cannot know whether node 1 has data by now.
+            await(
+                    () ->
+                            group.replica(2)
+                                    .history()
+                                    .problems()
+                                    .toString()
+                                    .contains("different engines"));
+            assertThat(group.replica(2).history().id()).isEmpty();
 
+            group.replica(2).found();
+            join(group.at(2).submit("a"));
             assertThat(group.replica(2).engine().name()).isEqualTo("paxos");
+        }
+    }
+
+    @Test
+    void aLogWhoseNotesAreMissingIsNotTakenForUnused() throws Exception {
+        try (ReplicaGroup group = group("paxos", "inmemory")) {
+            List<Member> alone = group.members().subList(0, 1);
+            group.startListing(1, alone);
+            join(group.at(1).submit("a"));
+            group.stop(1);
+            try (DirectoryStream<Path> notes =
+                    Files.newDirectoryStream(group.folder(1), "*note-*")) {
+                for (Path note : notes) {
+                    Files.delete(note);
+                }
+            }
+
+            name("raft");
+            group.startListing(1, alone);
+
+            assertThat(group.commandsAt(1)).containsExactly("a");
         }
     }
 

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * peers that have none either.
  *
  * <p>Invariant: a node founds nothing while it hears of a history, or hears a node of an old
- * release, which does not say whether it has one.
+ * release, which does not say whether it has one. Nor does a voter with another first engine, so
+ * only a request founds beside it.
  */
 final class Bootstrap {
 
@@ -288,12 +289,21 @@ final class Bootstrap {
         }
         boolean isWarned =
                 store.record().isWarned()
+                        || withOtherEngine(survey).isPresent()
                         || survey.hellos().stream().anyMatch(hello -> fresh(hello).isWarned());
         return switch (rule) {
             case MAJORITY -> isMajority && (!isWarned || missing == 0);
             case ALL -> missing == 0;
             case MANUAL -> false;
         };
+    }
+
+    private Optional<NodeId> withOtherEngine(Survey survey) {
+        return survey.links().stream()
+                .filter(FirstEngine::hasOtherEngine)
+                .map(PeerLink::peer)
+                .filter(listed.voters()::contains)
+                .findFirst();
     }
 
     /** How long to wait for the members that have not been heard, and may have a history. */
@@ -358,6 +368,13 @@ final class Bootstrap {
                         hello.from(),
                         other.voters().isEmpty() ? "none" : "one of " + other.voters());
             }
+        }
+        Optional<NodeId> refusing = withOtherEngine(survey);
+        if (refusing.isPresent()) {
+            return waiting(
+                    Kind.FOUNDERS_DIFFER,
+                    "and node %s name different engines. If that node has data, start this one again while it is up; otherwise give both the same engine",
+                    refusing.get());
         }
         if (store.hasManyGroups() && !store.record().isWarned()) {
             return Optional.empty();

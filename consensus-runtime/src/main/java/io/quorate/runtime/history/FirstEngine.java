@@ -72,6 +72,11 @@ public record FirstEngine(
         return link.problem().filter(problem -> problem.contains(refusal)).isPresent();
     }
 
+    /** Whether the peer is up, and has another first engine than this node. */
+    static boolean hasOtherEngine(PeerLink link) {
+        return link.problem().filter(problem -> problem.contains("wrong engine: ")).isPresent();
+    }
+
     private List<PeerLink> linksWith(String engine) {
         try (Transport transport = transports.apply(BootTokens.of(UUID.randomUUID()), engine)) {
             transport.start();

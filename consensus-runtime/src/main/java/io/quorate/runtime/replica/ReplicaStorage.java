@@ -2,6 +2,8 @@ package io.quorate.runtime.replica;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineProvider;
+import io.quorate.api.LogListener;
+import io.quorate.api.ReplicaLog;
 import io.quorate.api.ReplicaRuntime.ReplicaPlan;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
@@ -36,9 +38,13 @@ record ReplicaStorage(ReplicaPlan plan, StorageProvider storages, Engines engine
                 return stored;
             }
             String first = firstOfPeers();
-            if (first.equals(stored.firstEngine())) {
+            if (first.equals(stored.firstEngine()) || hasRecords(stored)) {
                 return stored;
             }
+            LOG.info(
+                    "node {} has no data, and creates its storage again for the engine {}",
+                    context.node(),
+                    first);
             stored.close();
             storages.destroy(context);
             return StoredGroup.open(storages::open, beginningWith(first).storageContext(), 0);
@@ -67,6 +73,21 @@ record ReplicaStorage(ReplicaPlan plan, StorageProvider storages, Engines engine
                         stored.enginesByLog().keySet(),
                         true)
                 .isUnused();
+    }
+
+    /** The notes that {@link #isUnused} goes by may be missing, as in a partial copy. */
+    private static boolean hasRecords(StoredGroup stored) {
+        LogListener none =
+                new LogListener() {
+                    @Override
+                    public void durable(long lsn) {}
+
+                    @Override
+                    public void failed(ConsensusError error) {}
+                };
+        try (ReplicaLog log = stored.storage().openLog(0, none)) {
+            return log.lastLsn() > 0;
+        }
     }
 
     private String firstOfPeers() {
