@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ public final class ApplicationCode {
     private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
     /** The query that has locked the replica's state; null if none has. */
-    private volatile @Nullable LockingQuery lockingQuery;
+    private final AtomicReference<@Nullable LockingQuery> lockingQuery = new AtomicReference<>();
 
     /** One run of a query, during which the replica applies no command and serves no read. */
     static final class LockingQuery {
@@ -107,11 +108,14 @@ public final class ApplicationCode {
     }
 
     public void run(Runnable code) {
-        get(
-                () -> {
-                    code.run();
-                    return true;
-                });
+        ClassLoader outer = enter();
+        try {
+            code.run();
+        } catch (Throwable e) {
+            throw unchecked(e);
+        } finally {
+            setLoader(outer);
+        }
     }
 
     public void runIo(IoRunnable code) throws IOException {
@@ -137,11 +141,12 @@ public final class ApplicationCode {
 
     /** Runs a callback or a listener, as {@link #runQuery} does. */
     public void runCallback(Runnable callback) {
-        runQuery(
-                () -> {
-                    callback.run();
-                    return true;
-                });
+        boolean wasInterrupted = Thread.currentThread().isInterrupted();
+        try {
+            run(callback);
+        } finally {
+            clearInterruptUnless(wasInterrupted);
+        }
     }
 
     /**
@@ -153,35 +158,39 @@ public final class ApplicationCode {
         try {
             return get(query);
         } finally {
-            if (!wasInterrupted) {
-                Thread.interrupted();
-            }
+            clearInterruptUnless(wasInterrupted);
         }
     }
 
     /** As {@link #runQuery}, while the caller holds the lock of the state. */
     <T> T runLockingQuery(Supplier<T> query) {
-        lockingQuery = new LockingQuery();
+        lockingQuery.setRelease(new LockingQuery());
         try {
             return runQuery(query);
         } finally {
-            lockingQuery = null;
+            lockingQuery.setRelease(null);
         }
     }
 
     /** The query that has locked the state, if the current thread runs it; else null. */
     @Nullable LockingQuery currentQuery() {
-        LockingQuery running = lockingQuery;
+        LockingQuery running = lockingQuery.get();
         return running != null && running.thread.equals(Thread.currentThread()) ? running : null;
     }
 
     boolean isRunning(LockingQuery query) {
-        return query.equals(lockingQuery);
+        return query.equals(lockingQuery.get());
     }
 
     /** A future for the result of a call of the replica; see {@link CallResult}. */
     public <T> CompletableFuture<T> newResult(Callbacks callbacks) {
         return CallResult.of(this, callbacks);
+    }
+
+    private static void clearInterruptUnless(boolean wasInterrupted) {
+        if (!wasInterrupted) {
+            Thread.interrupted();
+        }
     }
 
     private @Nullable ClassLoader enter() {

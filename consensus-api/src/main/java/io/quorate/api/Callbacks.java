@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,15 +54,27 @@ public interface Callbacks {
             if (inner.isDone()) {
                 return inner;
             }
-            inner.whenComplete(
-                    (value, failure) ->
-                            run(
-                                    failure == null
-                                            ? () -> outer.complete(value)
-                                            : () -> outer.completeExceptionally(failure),
-                                    sizeOf(value)));
-            outer.whenComplete((value, failure) -> inner.cancel(false));
+            deliver(
+                    inner,
+                    outer,
+                    (value, failure) -> {
+                        if (failure == null) {
+                            outer.complete(value);
+                        } else {
+                            outer.completeExceptionally(failure);
+                        }
+                    });
             return outer;
+        }
+
+        /** Runs {@code onDone} here, which completes {@code outer} with the source's outcome. */
+        default <T> void deliver(
+                CompletableFuture<T> source,
+                CompletableFuture<?> outer,
+                BiConsumer<T, @Nullable Throwable> onDone) {
+            source.whenComplete(
+                    (value, failure) -> run(() -> onDone.accept(value, failure), sizeOf(value)));
+            outer.whenComplete((value, failure) -> source.cancel(false));
         }
 
         private static int sizeOf(@Nullable Object value) {

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -115,7 +114,7 @@ public final class Replica implements AutoCloseable {
      *     command takes effect once or never; after any other error, never
      */
     public CompletionStage<Bytes> submit(Bytes command) {
-        return submitChecked(null, command);
+        return callbacks.forCall().deliver(submitChecked(null, command));
     }
 
     /**
@@ -128,13 +127,16 @@ public final class Replica implements AutoCloseable {
      *     UUID
      */
     public CompletionStage<Bytes> submit(String key, Bytes command) {
-        return submitChecked(Objects.requireNonNull(key, "key"), command);
+        return callbacks
+                .forCall()
+                .deliver(submitChecked(Objects.requireNonNull(key, "key"), command));
     }
 
-    private CompletionStage<Bytes> submitChecked(@Nullable String key, Bytes command) {
+    /** The result completes on a thread of the replica, so the caller must deliver it. */
+    CompletionStage<Bytes> submitChecked(@Nullable String key, Bytes command) {
         ConsensusError problem = problemOf(command);
         return problem == null
-                ? callbacks.forCall().deliver(sessions.submit(key, command))
+                ? sessions.submit(key, command)
                 : CompletableFuture.failedStage(problem.asException());
     }
 
@@ -206,41 +208,9 @@ public final class Replica implements AutoCloseable {
         }
         Callbacks.Target target = callbacks.forCall();
         CompletableFuture<T> result = target.newResult();
-        sessions.read(mode)
-                .thenComposeAsync(
-                        readiness -> result.isDone() ? result : runQuery(readiness, query), target)
-                .whenComplete(
-                        (value, failure) -> {
-                            if (failure == null) {
-                                result.complete(value);
-                            } else {
-                                result.completeExceptionally(failure);
-                            }
-                        });
+        PendingQuery<T> pending = new PendingQuery<>(this, stateMachine, query, result);
+        sessions.read(mode).whenCompleteAsync(pending::onReadiness, target);
         return result;
-    }
-
-    private <T> CompletionStage<T> runQuery(ReadResult readiness, Supplier<T> query) {
-        if (readiness instanceof ReadResult.Refused refused) {
-            return CompletableFuture.failedStage(refused.error().asException());
-        }
-        Callbacks.Target target = callbacks.forCall();
-        BooleanSupplier stillValid = ((ReadResult.Ready) readiness).stillValid();
-        CompletionStage<T> queried =
-                stateMachine instanceof TypedStateMachine<?, ?> typed
-                        ? target.deliver(
-                                typed.runQuery(() -> code.runLockingQuery(ifOpen(query)), target))
-                        : CompletableFuture.completedStage(code.runQuery(ifOpen(query)));
-        // If the lease expired during the query, repeat it as a linearizable read.
-        return queried.thenCompose(result -> stillValid.getAsBoolean() ? queried : read(query));
-    }
-
-    /** The application may have closed its state since the query was queued. */
-    private <T> Supplier<T> ifOpen(Supplier<T> query) {
-        if (engine.status().health() == EngineStatus.Health.CLOSED) {
-            throw new ConsensusError.Closed().asException();
-        }
-        return query;
     }
 
     Callbacks callbacks() {

@@ -46,6 +46,9 @@ final class StateLock {
 
     private final Semaphore permit = new Semaphore(1);
 
+    /** Whether {@link #queries} has any. Written under this lock, which most queries so avoid. */
+    private volatile boolean hasQueued;
+
     // The following fields are guarded by this.
     private final Deque<Query<?>> queries = new ArrayDeque<>(1);
     private final OverloadDetector detector =
@@ -70,7 +73,7 @@ final class StateLock {
      * @param executor runs the next turn if this query is left over from one
      */
     <T> CompletionStage<T> query(Supplier<T> body, Executor executor) {
-        if (peek() == null && tryLock()) {
+        if (!hasQueued && tryLock()) {
             try {
                 return CompletableFuture.completedFuture(body.get());
             } catch (Throwable e) {
@@ -83,6 +86,7 @@ final class StateLock {
         synchronized (this) {
             if (queries.size() < QUERIES_MAX && detector.admits(queries.size())) {
                 queries.addLast(query);
+                hasQueued = true;
             } else {
                 query.refuse(queries.size());
             }
@@ -96,7 +100,7 @@ final class StateLock {
      * the lock is released, so callbacks may queue further queries.
      */
     private void runQueries() {
-        if (peek() == null || !tryLock()) {
+        if (!hasQueued || !tryLock()) {
             return;
         }
         List<Runnable> completions = new ArrayList<>();
@@ -127,6 +131,7 @@ final class StateLock {
             Query<?> newest = queries.removeLast();
             completions.add(() -> newest.refuse(limit));
         }
+        hasQueued = !queries.isEmpty();
     }
 
     private synchronized @Nullable Query<?> peek() {

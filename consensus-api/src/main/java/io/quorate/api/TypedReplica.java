@@ -2,9 +2,10 @@ package io.quorate.api;
 
 import io.quorate.api.support.FutureFailure;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,15 +30,15 @@ public final class TypedReplica<C, R> implements AutoCloseable {
 
     /** As {@link Replica#submit(Bytes)}. If the codec fails, nothing is submitted. */
     public CompletionStage<R> submit(C command) {
-        return submit(command, replica::submit);
+        return submitEncoded(null, command);
     }
 
     /** As {@link Replica#submit(String, Bytes)}. If the codec fails, nothing is submitted. */
     public CompletionStage<R> submit(String key, C command) {
-        return submit(command, encoded -> replica.submit(key, encoded));
+        return submitEncoded(Objects.requireNonNull(key, "key"), command);
     }
 
-    private CompletionStage<R> submit(C command, Function<Bytes, CompletionStage<Bytes>> submit) {
+    private CompletionStage<R> submitEncoded(@Nullable String key, C command) {
         Bytes encoded;
         try {
             encoded = replica.code().get(() -> state.encodeCommand(command));
@@ -46,18 +47,23 @@ public final class TypedReplica<C, R> implements AutoCloseable {
             return CompletableFuture.failedStage(
                     new ConsensusException(new ConsensusError.Invalid(cause.toString()), cause));
         }
-        CompletableFuture<Bytes> submitted = submit.apply(encoded).toCompletableFuture();
-        CompletableFuture<R> result = submitted.newIncompleteFuture();
-        submitted.whenComplete(
+        CompletableFuture<Bytes> submitted =
+                replica.submitChecked(key, encoded).toCompletableFuture();
+        Callbacks.Target target = replica.callbacks().forCall();
+        CompletableFuture<R> result = target.newResult();
+        BiConsumer<Bytes, @Nullable Throwable> onDone =
                 (bytes, failure) -> {
                     if (failure == null) {
                         complete(result, encoded, bytes);
                     } else {
                         FutureFailure.fail(result, failure);
                     }
-                });
-        // A caller who gives up completes only the future that it has.
-        result.whenComplete((value, failure) -> submitted.cancel(false));
+                };
+        if (submitted.isDone()) {
+            submitted.whenComplete(onDone);
+        } else {
+            target.deliver(submitted, result, onDone);
+        }
         return result;
     }
 

@@ -40,7 +40,15 @@ import picocli.CommandLine;
 class ManualTest {
 
     private static final Set<String> KINDS =
-            Set.of(ManualPage.COMMANDS, ManualPage.SLOW, "java", "xml", "yaml", "toml", "");
+            Set.of(
+                    ManualPage.COMMANDS,
+                    ManualPage.SLOW,
+                    "java",
+                    "kotlin",
+                    "xml",
+                    "yaml",
+                    "toml",
+                    "");
 
     private static final Pattern SPAN = Pattern.compile("`([^`\\n]+)`");
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--[a-z][a-z_-]+");

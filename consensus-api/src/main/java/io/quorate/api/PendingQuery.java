@@ -1,0 +1,74 @@
+package io.quorate.api;
+
+import io.quorate.api.support.FutureFailure;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A query of {@link Replica#read}, from the engine's answer to its result. */
+record PendingQuery<T>(
+        Replica replica,
+        StateMachine stateMachine,
+        Supplier<T> query,
+        CompletableFuture<T> result) {
+
+    /** Runs the query if the state is ready, and its caller still waits. Call it as a callback. */
+    void onReadiness(ReadResult readiness, @Nullable Throwable failure) {
+        if (failure != null) {
+            FutureFailure.fail(result, failure);
+        } else if (readiness instanceof ReadResult.Refused refused) {
+            FutureFailure.fail(result, refused.error().asException());
+        } else if (!result.isDone()) {
+            try {
+                onReady(((ReadResult.Ready) readiness).stillValid());
+            } catch (RuntimeException | Error e) {
+                FutureFailure.fail(result, e);
+            }
+        }
+    }
+
+    private void onReady(BooleanSupplier stillValid) {
+        if (!(stateMachine instanceof TypedStateMachine<?, ?> typed)) {
+            onValue(replica.code().runQuery(queryIfOpen()), stillValid);
+            return;
+        }
+        Callbacks.Target target = replica.callbacks().forCall();
+        CompletableFuture<T> queried =
+                typed.runQuery(() -> replica.code().runLockingQuery(queryIfOpen()), target)
+                        .toCompletableFuture();
+        if (queried.isDone()) {
+            onValue(queried.join(), stillValid);
+        } else {
+            then(target.deliver(queried), value -> onValue(value, stillValid));
+        }
+    }
+
+    /** The application may have closed its state since the query was queued. */
+    private Supplier<T> queryIfOpen() {
+        if (replica.engine().status().health() == EngineStatus.Health.CLOSED) {
+            throw new ConsensusError.Closed().asException();
+        }
+        return query;
+    }
+
+    /** If the lease has expired during the query, it is repeated as a linearizable read. */
+    private void onValue(T value, BooleanSupplier stillValid) {
+        if (stillValid.getAsBoolean()) {
+            result.complete(value);
+        } else {
+            then(replica.read(query), result::complete);
+        }
+    }
+
+    private void then(CompletionStage<T> step, Consumer<T> next) {
+        step.thenAccept(next)
+                .exceptionally(
+                        failure -> {
+                            FutureFailure.fail(result, failure);
+                            return null;
+                        });
+    }
+}
