@@ -496,8 +496,8 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 () -> node.backups().ifPresent(BackupScheduler::close),
                 repair::close,
                 node.transport(),
-                node.storage()::close,
-                node.environment().lanes()::close,
+                node.storage(),
+                node.environment().lanes(),
                 node.callbacks());
     }
 
