@@ -17,6 +17,7 @@ import io.quorate.it.ReplicaGroup.Journal;
 import io.quorate.process.UnusedPorts;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +105,7 @@ public final class Plugin {
         }
         slow.forEach(CompletableFuture::join);
         join(first.admin().backup(folder.resolve("backup")));
-        try (Socket page = new Socket("127.0.0.1", ports.get(4))) {
+        try (Socket page = new Socket(InetAddress.getLoopbackAddress(), ports.get(4))) {
             String request = "GET " + path + " HTTP/1.0\r\nHost: 127.0.0.1\r\n\r\n";
             page.getOutputStream().write(request.getBytes(UTF_8));
             assertThat(new String(page.getInputStream().readAllBytes(), UTF_8)).contains("200 OK");

@@ -123,10 +123,10 @@ final class BackupThreads implements BackupScheduler {
     @Override
     public void close() {
         OpenParts.closeAll(
-                left::close,
-                logs::close,
+                left,
+                logs,
                 () -> threads.stop(Duration.ofSeconds(CLOSE_SECONDS), snapshots),
-                store::close);
+                store);
     }
 
     private final class Heartbeats implements LogThreads.Source {
