@@ -53,6 +53,16 @@ public final class ApplicationCode {
             Thread.State state = thread.getState();
             return state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
         }
+
+        /** The failure for a call that this query holds up. Its cause shows where the query is. */
+        IllegalStateException deadlock() {
+            Throwable stack =
+                    new Throwable("the stack of the query, on thread " + thread.getName());
+            stack.setStackTrace(thread.getStackTrace());
+            return new IllegalStateException(
+                    "a query must not wait for its own replica, whose commands and reads wait for that query; make the call after the read, as with thenCompose",
+                    stack);
+        }
     }
 
     private ApplicationCode() {}
@@ -176,6 +186,12 @@ public final class ApplicationCode {
     @Nullable LockingQuery currentQuery() {
         LockingQuery running = lockingQuery.get();
         return running != null && running.thread.equals(Thread.currentThread()) ? running : null;
+    }
+
+    /** The query that has locked the state, if it is blocked; else null. */
+    @Nullable LockingQuery waitingQuery() {
+        LockingQuery running = lockingQuery.get();
+        return running != null && running.isWaiting() ? running : null;
     }
 
     boolean isRunning(LockingQuery query) {

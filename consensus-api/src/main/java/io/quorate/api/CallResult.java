@@ -41,22 +41,17 @@ final class CallResult<T> extends CompletableFuture<T> {
             return;
         }
         if (isWaiting) {
-            completeExceptionally(deadlock());
+            completeExceptionally(caller.deadlock());
         } else {
             callbacks.onTimeout(this, WAIT_CHECK, () -> failIfAwaitedBy(caller, callbacks));
         }
     }
 
     private void checkMayWait() {
-        if (!isDone() && code.currentQuery() != null) {
-            throw deadlock();
+        LockingQuery waiter = isDone() ? null : code.currentQuery();
+        if (waiter != null) {
+            throw waiter.deadlock();
         }
-    }
-
-    private static IllegalStateException deadlock() {
-        return new IllegalStateException(
-                "a query must not wait for its own replica, whose commands and reads wait for that"
-                        + " query; make the call after the read, as with thenCompose");
     }
 
     @Override

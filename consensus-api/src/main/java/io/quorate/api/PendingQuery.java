@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import io.quorate.api.ApplicationCode.LockingQuery;
 import io.quorate.api.support.FutureFailure;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -43,6 +44,24 @@ record PendingQuery<T>(
             onValue(queried.join(), stillValid);
         } else {
             then(target.deliver(queried), value -> onValue(value, stillValid));
+            limitWaitForBlockedQuery();
+        }
+    }
+
+    /** That query may wait for this one, which it has had another thread ask for. */
+    private void limitWaitForBlockedQuery() {
+        ApplicationCode code = replica.code();
+        LockingQuery blocked = code.waitingQuery();
+        if (blocked != null) {
+            replica.callbacks()
+                    .onTimeout(
+                            result,
+                            SubmitLimits.DEFAULT.timeout(),
+                            () -> {
+                                if (code.isRunning(blocked)) {
+                                    FutureFailure.fail(result, blocked.deadlock());
+                                }
+                            });
         }
     }
 

@@ -14,9 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,6 +117,27 @@ class CallbacksTest {
                 .hasMessageContaining("must not wait for its own replica");
 
         assertThat(join(typed.submit("b"))).isEqualTo("2");
+    }
+
+    @Test
+    @Tag("slow")
+    void aQueryThatWaitsThroughAnotherThreadDoesNotHangForGood() throws IOException {
+        startOne(event -> {});
+        group.start(2, 3);
+        TypedReplica<String, String> typed = group.at(1);
+        // The second read must not wait for a command, which would time out instead.
+        join(typed.read(() -> 0));
+        Executor elsewhere = task -> new Thread(task, "workload").start();
+        Supplier<?> query =
+                () ->
+                        CompletableFuture.supplyAsync(() -> join(typed.read(() -> 0)), elsewhere)
+                                .join();
+
+        assertThatThrownBy(() -> join(typed.read(query)))
+                .hasMessageContaining("must not wait for its own replica")
+                .hasStackTraceContaining("the stack of the query");
+
+        assertThat(join(typed.submit("a"))).isEqualTo("1");
     }
 
     @Test
