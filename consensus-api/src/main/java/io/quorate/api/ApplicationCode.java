@@ -45,26 +45,6 @@ public final class ApplicationCode {
     /** The query that has locked the replica's state; null if none has. */
     private final AtomicReference<@Nullable LockingQuery> lockingQuery = new AtomicReference<>();
 
-    /** One run of a query, during which the replica applies no command and serves no read. */
-    static final class LockingQuery {
-        private final Thread thread = Thread.currentThread();
-
-        boolean isWaiting() {
-            Thread.State state = thread.getState();
-            return state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
-        }
-
-        /** The failure for a call that this query holds up. Its cause shows where the query is. */
-        IllegalStateException deadlock() {
-            Throwable stack =
-                    new Throwable("the stack of the query, on thread " + thread.getName());
-            stack.setStackTrace(thread.getStackTrace());
-            return new IllegalStateException(
-                    "a query must not wait for its own replica, whose commands and reads wait for that query; make the call after the read, as with thenCompose",
-                    stack);
-        }
-    }
-
     private ApplicationCode() {}
 
     /**
@@ -185,7 +165,7 @@ public final class ApplicationCode {
     /** The query that has locked the state, if the current thread runs it; else null. */
     @Nullable LockingQuery currentQuery() {
         LockingQuery running = lockingQuery.get();
-        return running != null && running.thread.equals(Thread.currentThread()) ? running : null;
+        return running != null && running.runsHere() ? running : null;
     }
 
     /** The query that has locked the state, if it is blocked; else null. */

@@ -1,6 +1,5 @@
 package io.quorate.api;
 
-import io.quorate.api.ApplicationCode.LockingQuery;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

@@ -1,6 +1,5 @@
 package io.quorate.api;
 
-import io.quorate.api.ApplicationCode.LockingQuery;
 import io.quorate.api.support.FutureFailure;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

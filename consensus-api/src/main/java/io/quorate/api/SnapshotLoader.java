@@ -2,13 +2,10 @@ package io.quorate.api;
 
 import io.quorate.api.support.Spool;
 import java.io.DataInputStream;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.Reader;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -75,7 +72,7 @@ final class SnapshotLoader {
         }
         WatchedStream again = new WatchedStream(snapshot.open(), unread);
         load.load(new DataInputStream(again));
-        if (!again.isWrapped) {
+        if (!again.isWrapped()) {
             throw dropsFields(unread);
         }
         LOG.log(
@@ -114,54 +111,6 @@ final class SnapshotLoader {
                 return equal + Math.max(0, mismatch);
             }
             equal += block.length;
-        }
-    }
-
-    /** Notes whether its last bytes are read by a stream that the application has put around it. */
-    private static final class WatchedStream extends FilterInputStream {
-        private static final Set<Class<?>> TRANSPARENT =
-                Set.of(
-                        WatchedStream.class,
-                        InputStream.class,
-                        FilterInputStream.class,
-                        DataInputStream.class);
-
-        private final int unread;
-        private boolean isWrapped;
-
-        WatchedStream(InputStream in, int unread) {
-            super(in);
-            this.unread = unread;
-        }
-
-        @Override
-        public int read() throws IOException {
-            return watched(in.read());
-        }
-
-        @Override
-        public int read(byte[] target, int offset, int length) throws IOException {
-            return watched(in.read(target, offset, length));
-        }
-
-        private int watched(int result) throws IOException {
-            if (in.available() == unread) {
-                isWrapped |=
-                        StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                                .walk(
-                                        frames ->
-                                                frames.map(
-                                                                StackWalker.StackFrame
-                                                                        ::getDeclaringClass)
-                                                        .anyMatch(WatchedStream::isWrapper));
-            }
-            return result;
-        }
-
-        private static boolean isWrapper(Class<?> caller) {
-            return (InputStream.class.isAssignableFrom(caller)
-                            || Reader.class.isAssignableFrom(caller))
-                    && !TRANSPARENT.contains(caller);
         }
     }
 }

@@ -10,6 +10,8 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
@@ -157,6 +159,24 @@ class SnapshotLoaderTest {
 
         assertThatThrownBy(() -> new Names(GZIP, shuffles, 0).loadFrom(newer, false))
                 .hasMessageContaining("unread");
+    }
+
+    @Test
+    void aWrapperNeedNotBeAStream() throws IOException {
+        BackgroundSave.View padded =
+                out -> {
+                    out.writeLong(random.nextLong());
+                    out.write(new byte[4]);
+                };
+        ByteBuffer buffer = ByteBuffer.allocate(Long.BYTES);
+        SnapshotLoader.Load load = in -> Channels.newChannel(in).read(buffer.clear());
+        try (Spool snapshot = new Spool()) {
+            SaveStream.save(padded, snapshot);
+
+            new SnapshotLoader(load, padded, () -> false).load(snapshot);
+
+            assertThat(buffer.array()).isEqualTo(snapshot.open().readNBytes(Long.BYTES));
+        }
     }
 
     @Test
