@@ -30,13 +30,18 @@ final class FolderWatch {
 
     private volatile long presentNanos = System.nanoTime() - PAUSE_NANOS;
 
-    FolderWatch(Disk disk) throws IOException {
+    FolderWatch(Disk disk) {
         this.folder = disk.description();
         for (String name : List.of(DirectoryLock.NAME, SyncedMark.NAME)) {
-            Path file = disk.location().map(path -> path.resolve(name)).orElse(null);
-            if (file != null && Files.exists(file)) {
-                keys.put(file, keyOf(file));
-            }
+            disk.location().ifPresent(path -> watch(path.resolve(name)));
+        }
+    }
+
+    private void watch(Path file) {
+        try {
+            keys.put(file, keyOf(file));
+        } catch (IOException e) {
+            // A storage need not have both files.
         }
     }
 

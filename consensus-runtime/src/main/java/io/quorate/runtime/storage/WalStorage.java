@@ -68,8 +68,7 @@ public final class WalStorage implements Storage {
             WalFiles.Opened opened,
             WalLanes lanes,
             UUID opening,
-            Runnable onClose)
-            throws IOException {
+            Runnable onClose) {
         this.disk = disk;
         this.folder = new FolderWatch(disk);
         this.ballast = new Ballast(disk);
