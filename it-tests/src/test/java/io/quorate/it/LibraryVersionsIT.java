@@ -178,6 +178,8 @@ class LibraryVersionsIT {
                 missing.addAll(links.of(jar));
             }
         }
+        // It is loaded only with SLF4J 2.
+        missing.removeIf(link -> link.startsWith("io.quorate.runtime.group.EventLog$Pairs: "));
         return missing;
     }
 
