@@ -109,7 +109,7 @@ class CallbacksTest {
         for (Supplier<CompletionStage<?>> call : calls) {
             assertThatThrownBy(() -> join(typed.read(() -> join(call.get()))))
                     .hasMessageContaining("must not wait for its own replica")
-                    .hasStackTraceContaining("CallResult.join");
+                    .hasStackTraceContaining("CallResult.checkMayWait");
         }
         Supplier<?> indirect =
                 () -> CompletableFuture.allOf(typed.read(() -> 0).toCompletableFuture()).join();
