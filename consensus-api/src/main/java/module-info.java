@@ -17,6 +17,7 @@ module io.quorate.api {
             io.quorate.micrometer,
             io.quorate.paxos,
             io.quorate.raft,
+            io.quorate.store.sqlite,
             io.quorate.transport.grpc,
             io.quorate.transport.thrift;
 

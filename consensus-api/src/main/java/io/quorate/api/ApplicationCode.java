@@ -76,7 +76,7 @@ public final class ApplicationCode {
         }
     }
 
-    private static RuntimeException unchecked(Throwable thrown) {
+    static RuntimeException unchecked(Throwable thrown) {
         rethrowIfError(thrown);
         return thrown instanceof RuntimeException known ? known : new CompletionException(thrown);
     }

@@ -8,9 +8,17 @@ import java.util.Optional;
 /**
  * A state machine whose state survives a restart, and that supports {@link Replica#submit}.
  *
+ * <p>Most applications extend {@link TransactionalStateMachine} instead, which implements this
+ * interface. Here, a command cannot be undone, so any exception stops the replica.
+ *
  * <p>To apply each command once, a replica keeps a table of sessions and idempotency keys, which
  * must change atomically with the state. So this state machine stores the table's rows, as opaque
- * bytes, in the same transaction as its own data. Its snapshots must contain them too.
+ * bytes, in the same transaction as its own data. Its snapshots must contain them too. One row
+ * names the group, so that no other group accepts this state.
+ *
+ * <p>The state may have data at position 0. Every member that is added later begins from a
+ * snapshot, and so gets that data. Founders are compared if this is a {@link CanonicalState};
+ * otherwise a group with data must begin with one voter.
  */
 public interface DurableStateMachine extends StateMachine {
 

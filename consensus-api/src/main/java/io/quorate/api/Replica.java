@@ -101,9 +101,9 @@ public final class Replica implements AutoCloseable {
      * <p>If commands keep arriving faster than they are applied, the excess fails with {@link
      * ConsensusError.Overloaded}.
      *
-     * <p>A state that survives a restart must be a {@link DurableStateMachine}. This replica's own
-     * state may lag behind the result; {@link #read} waits for it. For a {@link TypedStateMachine},
-     * use {@link #typed}.
+     * <p>A state that survives a restart must be a {@link TransactionalStateMachine} or another
+     * {@link DurableStateMachine}. This replica's own state may lag behind the result; {@link
+     * #read} waits for it. For a {@link TypedStateMachine}, use {@link #typed}.
      *
      * <p>Cancelling the stage's {@link CompletionStage#toCompletableFuture future}, or completing
      * it as {@code orTimeout} does, ends the retries. The command then takes effect only if a
@@ -147,7 +147,7 @@ public final class Replica implements AutoCloseable {
     private @Nullable ConsensusError problemOf(Bytes command) {
         Objects.requireNonNull(command, "command");
         ConsensusError invalid =
-                stateMachine instanceof TypedStateMachine<?, ?> typed
+                stateMachine instanceof AbstractTypedStateMachine<?, ?> typed
                         ? code.get(() -> typed.problemOf(command))
                         : null;
         return invalid == null ? callbacks.refusal() : invalid;
@@ -158,9 +158,14 @@ public final class Replica implements AutoCloseable {
      *
      * @throws IllegalArgumentException if this replica was built with another state machine
      */
+    public <C, R> TypedReplica<C, R> typed(TypedStateMachine<C, R> state) {
+        return typed((AbstractTypedStateMachine<C, R>) state);
+    }
+
+    /** As {@link #typed(TypedStateMachine)}, also for a {@link TransactionalStateMachine}. */
     // The identity of the object matters, not its contents.
     @SuppressWarnings("ReferenceEquality")
-    public <C, R> TypedReplica<C, R> typed(TypedStateMachine<C, R> state) {
+    public <C, R> TypedReplica<C, R> typed(AbstractTypedStateMachine<C, R> state) {
         if (state != stateMachine) {
             throw new IllegalArgumentException("this replica was built with another state machine");
         }

@@ -10,8 +10,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Replica} of a {@link TypedStateMachine}, with that state machine's types. A command
- * whose {@code execute} throws completes with a {@link CommandFailedException}.
+ * A {@link Replica} of a {@link TypedStateMachine} or a {@link TransactionalStateMachine}, with
+ * that state machine's types. A command whose {@code execute} throws completes with a {@link
+ * CommandFailedException}.
  *
  * @param <C> the type of commands
  * @param <R> the type of results
@@ -21,9 +22,9 @@ public final class TypedReplica<C, R> implements AutoCloseable {
     private static final Duration CAUSE_WAIT_MAX = Duration.ofSeconds(1);
 
     private final Replica replica;
-    private final TypedStateMachine<C, R> state;
+    private final AbstractTypedStateMachine<C, R> state;
 
-    TypedReplica(Replica replica, TypedStateMachine<C, R> state) {
+    TypedReplica(Replica replica, AbstractTypedStateMachine<C, R> state) {
         this.replica = replica;
         this.state = state;
     }

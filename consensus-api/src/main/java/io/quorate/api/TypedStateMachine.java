@@ -10,11 +10,9 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A state in memory, whose commands and results have the application's own types. Use it through
@@ -23,25 +21,17 @@ import org.jspecify.annotations.Nullable;
  * <p>A subclass needs no synchronization: its methods and the queries of {@link Replica#read} never
  * run at the same time. It must start empty; the replica loads its snapshot and replays the log.
  *
- * <p>For time, timers and safe upgrades, override {@link #stateMachineVersion}.
+ * <p>For time, timers and safe upgrades, override {@link #stateMachineVersion}. For a state on
+ * disk, see {@link TransactionalStateMachine}.
  *
  * @param <C> the type of commands
  * @param <R> the type of results
  */
-public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
+public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<C, R> {
 
-    private static final Bytes RETURNED = Bytes.wrap(new byte[] {0});
-    private static final Bytes THROWN = Bytes.wrap(new byte[] {1});
-
-    private static final Bytes RETURNED_NULL = Bytes.wrap(new byte[] {2});
-    private static final Bytes NOT_ENCODED = Bytes.wrap(new byte[] {3});
-
-    private final Codec<C> commands;
-    private final Codec<R> results;
     private final StateLock lock = new StateLock();
-    private final ThrownExceptions thrown = new ThrownExceptions();
+
     private volatile long lastApplied;
-    private volatile @Nullable GroupContext context;
 
     /**
      * Whether a change of the state has failed halfway, and left the state incomplete. Later reads
@@ -51,8 +41,7 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
 
     /** Creates a state machine with the codecs for its commands and its results. */
     protected TypedStateMachine(Codec<C> commands, Codec<R> results) {
-        this.commands = commands;
-        this.results = results;
+        super(commands, results);
     }
 
     /**
@@ -91,15 +80,6 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
     }
 
     /**
-     * As {@link #requiredVersionOf}, for a decoded command. Returns 0 by default. A command that
-     * reaches the log although its version, 2 or higher, is not in use is rejected, also in a
-     * replay.
-     */
-    protected int versionRequiredBy(C command) {
-        return 0;
-    }
-
-    /**
      * Applies a {@linkplain GroupContext#setTimer timer} that is due, by the rules of {@link
      * #execute}. If this throws, the exception is logged, and the timer does not fire again.
      */
@@ -113,24 +93,7 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
      * @throws IllegalStateException if no version is declared, or no replica has started yet
      */
     protected final GroupContext groupContext() {
-        GroupContext attached = context;
-        if (attached == null) {
-            throw new IllegalStateException(
-                    stateMachineVersion() == 0
-                            ? "time and timers need a version: override stateMachineVersion() to return 1"
-                            : "the group's context exists only once a replica has started");
-        }
-        return attached;
-    }
-
-    @Override
-    public final void attachGroupContext(GroupContext attached) {
-        context = attached;
-    }
-
-    @Override
-    public final int requiredVersionOf(Bytes command) {
-        return versionRequiredBy(commands.decode(command));
+        return requireContext();
     }
 
     @Override
@@ -148,65 +111,6 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
         } finally {
             lock.unlock();
         }
-    }
-
-    /**
-     * Encodes a command for {@link Replica#submit} or {@link Replica#propose}.
-     *
-     * @throws RuntimeException if the codec fails
-     */
-    public final Bytes encodeCommand(C command) {
-        return commands.encode(command);
-    }
-
-    /** What {@link #execute} has recently thrown at this replica for a command; null if nothing. */
-    final @Nullable Throwable causeOf(Bytes command, CommandFailedException failure) {
-        return thrown.of(command, failure.type());
-    }
-
-    /** Why these bytes are not a valid command; null if they are one. */
-    final @Nullable ConsensusError problemOf(Bytes command) {
-        C decoded;
-        try {
-            decoded = commands.decode(command);
-        } catch (Throwable e) {
-            ApplicationCode.rethrowIfError(e);
-            return new ConsensusError.Invalid("the state machine cannot decode the command: " + e);
-        }
-        try {
-            return stateMachineVersion() == 0 && versionRequiredBy(decoded) > 0
-                    ? new ConsensusError.Invalid(
-                            "the command requires a version, but stateMachineVersion() declares none")
-                    : null;
-        } catch (Throwable e) {
-            ApplicationCode.rethrowIfError(e);
-            return new ConsensusError.Invalid(
-                    "the state machine cannot tell which version the command requires: " + e);
-        }
-    }
-
-    /**
-     * Decodes a result of {@link #apply}.
-     *
-     * @throws CommandFailedException if {@link #execute} threw an exception
-     * @throws IllegalStateException if the command was applied, but the codec failed on its result
-     */
-    // The result is null only if execute() has returned null.
-    @SuppressWarnings("NullAway")
-    public final R decodeResult(Bytes result) {
-        Bytes body = result.slice(1, result.size());
-        if (result.startsWith(RETURNED)) {
-            return results.decode(body);
-        }
-        if (result.startsWith(RETURNED_NULL)) {
-            return null;
-        }
-        if (result.startsWith(NOT_ENCODED)) {
-            throw new IllegalStateException(
-                    "the command was applied, but its result cannot be encoded: " + body.toUtf8());
-        }
-        String[] typeAndMessage = body.toUtf8().split(" ", 2);
-        throw new CommandFailedException(typeAndMessage[0], typeAndMessage[1]);
     }
 
     @Override
@@ -233,39 +137,16 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
     }
 
     private Bytes resultOf(Decision decision) {
-        C command = commands.decode(decision.command());
+        C command = decodeCommand(decision);
         R result;
         try {
             checkVersionInUse(command);
             result = execute(command);
         } catch (Throwable e) {
             ApplicationCode.rethrowIfLocal(e);
-            thrown.onCommand(decision, e);
-            String type = e.getClass().getName();
-            return THROWN.concat(Bytes.utf8(type + " " + Objects.toString(e.getMessage(), type)));
+            return rejection(decision, e);
         }
-        try {
-            return result == null ? RETURNED_NULL : RETURNED.concat(results.encode(result));
-        } catch (Throwable e) {
-            ApplicationCode.rethrowIfError(e);
-            return NOT_ENCODED.concat(Bytes.utf8(e.toString()));
-        }
-    }
-
-    /**
-     * Rejects a command that was submitted at a replica which did not know it, and so asked for no
-     * version. That replica has rejected it too. Version 1 may be required by commands from the
-     * time before versions.
-     */
-    private void checkVersionInUse(C command) {
-        GroupContext attached = context;
-        int required = attached == null ? 0 : versionRequiredBy(command);
-        if (attached != null && required > Math.max(1, attached.versionInUse())) {
-            throw new IllegalStateException(
-                    "the command requires version "
-                            + required
-                            + ", but was submitted at a replica that did not know so");
-        }
+        return encodeResult(result);
     }
 
     @Override
@@ -329,7 +210,7 @@ public abstract class TypedStateMachine<C, R> implements VersionedStateMachine {
     }
 
     private boolean loadsOlderVersion() {
-        GroupContext attached = context;
+        GroupContext attached = attachedContext();
         return attached != null && attached.snapshotVersion() < stateMachineVersion();
     }
 

@@ -9,9 +9,10 @@
  *       application's types. A {@link ReplicaNode} hosts many groups. An {@link Election} elects
  *       one instance of an application.
  *   <li>Writing a state machine: {@link TypedStateMachine} and {@link Codec} for a state in memory,
- *       {@link DurableStateMachine} for one on disk, or {@link StateMachine} on plain {@link
- *       Bytes}. {@link VersionedStateMachine} adds the time and timers of a {@link GroupContext},
- *       and {@link CanonicalState} a form in which replicas can be compared.
+ *       {@link TransactionalStateMachine} and a {@link TransactionalStore} for one on disk. {@link
+ *       StateMachine} and {@link DurableStateMachine} work on plain {@link Bytes}. {@link
+ *       VersionedStateMachine} adds the time and timers of a {@link GroupContext}, and {@link
+ *       CanonicalState} a form in which replicas can be compared.
  *   <li>Snapshots: {@link StateSnapshot}, or as files a {@link FileSnapshot} or a {@link
  *       Checkpoint}. {@link SavedCounter} says how far a counter skips after a restore. With {@link
  *       BackgroundSave}, commands go on while a state in memory is saved.

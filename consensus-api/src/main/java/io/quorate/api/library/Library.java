@@ -47,6 +47,7 @@ public enum Library {
     THRIFT("Thrift", "0.14.0", true, "org.apache.thrift.TException"),
     ZSTD("zstd-jni", "1.5.2-5", false, "com.github.luben.zstd.Zstd"),
     MICROMETER("Micrometer", "1.1.0", false, "io.micrometer.core.instrument.MeterRegistry"),
+    SQLITE("sqlite-jdbc", "3.45.3.0", false, "org.sqlite.JDBC"),
     AWS_SDK("AWS SDK", "2.31.32", false, "software.amazon.awssdk.services.s3.S3Client");
 
     /** The last jar in the URL of a class: one that is nested in another, if there is one. */

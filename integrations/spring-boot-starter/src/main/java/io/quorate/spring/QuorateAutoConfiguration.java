@@ -1,5 +1,6 @@
 package io.quorate.spring;
 
+import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Election;
@@ -9,7 +10,6 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.ReplicaNodeBuilder;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TypedReplica;
-import io.quorate.api.TypedStateMachine;
 import io.quorate.api.support.OpenParts;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
@@ -103,9 +103,10 @@ public class QuorateAutoConfiguration {
 
     // No destroy method: closing this view would close the replica while other beans still use it.
     @Bean(destroyMethod = "")
-    @ConditionalOnBean(TypedStateMachine.class)
+    @ConditionalOnBean(AbstractTypedStateMachine.class)
     @ConditionalOnMissingBean({TypedReplica.class, GroupStateMachines.class})
-    <C, R> TypedReplica<C, R> quorateTypedReplica(Replica replica, TypedStateMachine<C, R> state) {
+    <C, R> TypedReplica<C, R> quorateTypedReplica(
+            Replica replica, AbstractTypedStateMachine<C, R> state) {
         return replica.typed(state);
     }
 

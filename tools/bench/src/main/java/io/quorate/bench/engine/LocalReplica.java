@@ -1,6 +1,7 @@
 package io.quorate.bench.engine;
 
 import com.google.common.io.Closer;
+import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
 import io.quorate.api.CommandFailedException;
@@ -15,7 +16,6 @@ import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
-import io.quorate.api.TypedStateMachine;
 import io.quorate.api.support.FutureFailure;
 import io.quorate.bench.cluster.ReportedStatus;
 import io.quorate.bench.link.RoutedTransport;
@@ -162,7 +162,7 @@ final class LocalReplica implements EngineNode {
     /** Decodes the result, as an application does. */
     private Outcome applied(Bytes result) {
         try {
-            if (machine instanceof TypedStateMachine<?, ?> typed) {
+            if (machine instanceof AbstractTypedStateMachine<?, ?> typed) {
                 typed.decodeResult(result);
             }
             return Outcome.DONE;

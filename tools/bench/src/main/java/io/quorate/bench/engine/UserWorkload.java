@@ -1,11 +1,11 @@
 package io.quorate.bench.engine;
 
 import com.google.common.io.Closer;
+import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.BenchmarkWorkload;
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
-import io.quorate.api.TypedStateMachine;
 import io.quorate.api.VersionedStateMachine;
 import io.quorate.bench.cluster.TemporaryFolder;
 import java.io.IOException;
@@ -106,8 +106,8 @@ final class UserWorkload {
     // The codec throws if the command has another type.
     @SuppressWarnings("unchecked")
     private static Bytes encode(StateMachine machine, Object command) {
-        if (machine instanceof TypedStateMachine<?, ?> typed) {
-            return ((TypedStateMachine<Object, ?>) typed).encodeCommand(command);
+        if (machine instanceof AbstractTypedStateMachine<?, ?> typed) {
+            return ((AbstractTypedStateMachine<Object, ?>) typed).encodeCommand(command);
         }
         if (command instanceof Bytes bytes) {
             return bytes;

@@ -1,0 +1,161 @@
+package io.quorate.api;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A state machine whose commands and results have the application's own types. Extend {@link
+ * TypedStateMachine} for a state in memory, or {@link TransactionalStateMachine} for one on disk.
+ *
+ * @param <C> the type of commands
+ * @param <R> the type of results
+ */
+public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateMachine {
+
+    private static final Bytes RETURNED = Bytes.wrap(new byte[] {0});
+    private static final Bytes THROWN = Bytes.wrap(new byte[] {1});
+
+    private static final Bytes RETURNED_NULL = Bytes.wrap(new byte[] {2});
+    private static final Bytes NOT_ENCODED = Bytes.wrap(new byte[] {3});
+
+    private final Codec<C> commands;
+    private final Codec<R> results;
+    private final ThrownExceptions thrown = new ThrownExceptions();
+    private volatile @Nullable GroupContext context;
+
+    AbstractTypedStateMachine(Codec<C> commands, Codec<R> results) {
+        this.commands = commands;
+        this.results = results;
+    }
+
+    /**
+     * As {@link #requiredVersionOf}, for a decoded command. Returns 0 by default. A command that
+     * reaches the log although its version, 2 or higher, is not in use is rejected, also in a
+     * replay.
+     */
+    protected int versionRequiredBy(C command) {
+        return 0;
+    }
+
+    @Override
+    public final int requiredVersionOf(Bytes command) {
+        return versionRequiredBy(commands.decode(command));
+    }
+
+    @Override
+    public final void attachGroupContext(GroupContext attached) {
+        context = attached;
+    }
+
+    /** Null if no version is declared, or no replica has started yet. */
+    final @Nullable GroupContext attachedContext() {
+        return context;
+    }
+
+    final GroupContext requireContext() {
+        GroupContext attached = context;
+        if (attached == null) {
+            throw new IllegalStateException(
+                    stateMachineVersion() == 0
+                            ? "time and timers need a version: override stateMachineVersion() to return 1"
+                            : "the group's context exists only once a replica has started");
+        }
+        return attached;
+    }
+
+    /**
+     * Encodes a command for {@link Replica#submit} or {@link Replica#propose}.
+     *
+     * @throws RuntimeException if the codec fails
+     */
+    public final Bytes encodeCommand(C command) {
+        return commands.encode(command);
+    }
+
+    /** What {@code execute} has recently thrown at this replica for a command; null if nothing. */
+    final @Nullable Throwable causeOf(Bytes command, CommandFailedException failure) {
+        return thrown.of(command, failure.type());
+    }
+
+    /** Why these bytes are not a valid command; null if they are one. */
+    final @Nullable ConsensusError problemOf(Bytes command) {
+        C decoded;
+        try {
+            decoded = commands.decode(command);
+        } catch (Throwable e) {
+            ApplicationCode.rethrowIfError(e);
+            return new ConsensusError.Invalid("the state machine cannot decode the command: " + e);
+        }
+        try {
+            return stateMachineVersion() == 0 && versionRequiredBy(decoded) > 0
+                    ? new ConsensusError.Invalid(
+                            "the command requires a version, but stateMachineVersion() declares none")
+                    : null;
+        } catch (Throwable e) {
+            ApplicationCode.rethrowIfError(e);
+            return new ConsensusError.Invalid(
+                    "the state machine cannot tell which version the command requires: " + e);
+        }
+    }
+
+    /**
+     * Decodes a result of {@link #apply}.
+     *
+     * @throws CommandFailedException if {@code execute} threw an exception
+     * @throws IllegalStateException if the command was applied, but the codec failed on its result
+     */
+    // The result is null only if execute() has returned null.
+    @SuppressWarnings("NullAway")
+    public final R decodeResult(Bytes result) {
+        Bytes body = result.slice(1, result.size());
+        if (result.startsWith(RETURNED)) {
+            return results.decode(body);
+        }
+        if (result.startsWith(RETURNED_NULL)) {
+            return null;
+        }
+        if (result.startsWith(NOT_ENCODED)) {
+            throw new IllegalStateException(
+                    "the command was applied, but its result cannot be encoded: " + body.toUtf8());
+        }
+        String[] typeAndMessage = body.toUtf8().split(" ", 2);
+        throw new CommandFailedException(typeAndMessage[0], typeAndMessage[1]);
+    }
+
+    final C decodeCommand(Decision decision) {
+        return commands.decode(decision.command());
+    }
+
+    /**
+     * Rejects a command that was submitted at a replica which did not know it, and so asked for no
+     * version. That replica has rejected it too. Version 1 may be required by commands from the
+     * time before versions.
+     */
+    final void checkVersionInUse(C command) {
+        GroupContext attached = context;
+        int required = attached == null ? 0 : versionRequiredBy(command);
+        if (attached != null && required > Math.max(1, attached.versionInUse())) {
+            throw new IllegalStateException(
+                    "the command requires version "
+                            + required
+                            + ", but was submitted at a replica that did not know so");
+        }
+    }
+
+    /** The result of a command that has thrown. */
+    final Bytes rejection(Decision decision, Throwable cause) {
+        thrown.onCommand(decision, cause);
+        String type = cause.getClass().getName();
+        return THROWN.concat(Bytes.utf8(type + " " + Objects.toString(cause.getMessage(), type)));
+    }
+
+    /** The result of a command that has returned. */
+    final Bytes encodeResult(@Nullable R result) {
+        try {
+            return result == null ? RETURNED_NULL : RETURNED.concat(results.encode(result));
+        } catch (Throwable e) {
+            ApplicationCode.rethrowIfError(e);
+            return NOT_ENCODED.concat(Bytes.utf8(e.toString()));
+        }
+    }
+}

@@ -1,0 +1,349 @@
+package io.quorate.api;
+
+import io.quorate.api.support.CommandBoundary;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A state on disk, whose commands and results have the application's own types. Use it through
+ * {@link Replica#typed}. The modules {@code store-sqlite} and {@code store-rocksdb} have stores for
+ * it.
+ *
+ * <pre>{@code
+ * final class Names extends TransactionalStateMachine<String, Long, Connection> {
+ *     Names(Path file) throws IOException {
+ *         super(SqliteStore.open(file), Codec.STRING, Codec.LONG);
+ *     }
+ *
+ *     protected Long execute(Connection db, String name) throws SQLException {
+ *         PreparedStatement insert = db.prepareStatement("INSERT INTO names VALUES (?)");
+ *         insert.setString(1, name);
+ *         return insert.executeLargeUpdate();
+ *     }
+ * }
+ * }</pre>
+ *
+ * <p>All state belongs into the store, none into fields: a field is not undone, saved or restored.
+ * The store may have data before the group begins. Close the state machine after its replica.
+ *
+ * @param <C> the type of commands
+ * @param <R> the type of results
+ * @param <T> what commands and queries reach the store through
+ */
+public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedStateMachine<C, R>
+        implements DurableStateMachine, CanonicalState {
+
+    /** A command or a timer, with what it sees of the group; nothing without a version. */
+    private record Step<T, V extends @Nullable Object>(
+            TransactionalStore.Query<T, V> code, @Nullable CommandContext context) {}
+
+    private record Running<T>(Thread thread, T transaction, @Nullable CommandContext context) {}
+
+    private final TransactionalStore<T> store;
+
+    /** The steps that have succeeded since the last commit. */
+    private final List<Step<T, ?>> batch = new ArrayList<>();
+
+    /** Rows of commits that did not move the position. They only say who has written the state. */
+    private final Map<Bytes, Optional<Bytes>> unwrittenRows = new LinkedHashMap<>();
+
+    private volatile @Nullable Running<T> running;
+
+    /** Whether a change has failed halfway, so that the store's open batch is unknown. */
+    private boolean isBroken;
+
+    /**
+     * Creates a state machine that owns {@code store}, with the codecs for commands and results.
+     */
+    protected TransactionalStateMachine(
+            TransactionalStore<T> store, Codec<C> commands, Codec<R> results) {
+        super(commands, results);
+        this.store = store;
+    }
+
+    /**
+     * Applies one command in a transaction. Changes and result must depend on the command and the
+     * store alone: no clock, randomness or local setting. {@link #groupContext} has the time. A
+     * replica may run a command again after it has undone it, so it must have no other effect.
+     *
+     * <p>To reject the command, throw an exception. Its changes and timers are undone, and the
+     * caller gets a {@link CommandFailedException}. A failure of the store stops the replica, even
+     * if this method catches it. So does an {@link IOException}, an {@link UncheckedIOException},
+     * an {@link InterruptedException} or an {@link Error}.
+     *
+     * @param transaction valid until this method returns
+     */
+    protected abstract R execute(T transaction, C command) throws Exception;
+
+    /**
+     * Applies a {@linkplain GroupContext#setTimer timer} that is due, by the rules of a command. If
+     * this throws, its changes are undone, the exception is logged, and the timer does not fire
+     * again.
+     */
+    protected void onGroupTimer(T transaction, String name) throws Exception {
+        throw new IllegalStateException("a timer was set, but onGroupTimer is not overridden");
+    }
+
+    /** Returns 1 by default, so that the group has time and timers. */
+    @Override
+    public int stateMachineVersion() {
+        return 1;
+    }
+
+    /**
+     * The group's time, position and timers. Call this anew in each command.
+     *
+     * @throws IllegalStateException if no replica has started yet
+     */
+    protected final GroupContext groupContext() {
+        Running<T> here = runningHere();
+        return here != null && here.context != null ? here.context : requireContext();
+    }
+
+    /**
+     * Reads the store. Call it within {@link Replica#read}, on any number of threads: the query
+     * sees one committed state, and commands go on meanwhile. Within a command, it runs in that
+     * command's transaction.
+     *
+     * @throws java.util.concurrent.CompletionException for a checked exception of the query; a read
+     *     then fails with that exception itself
+     */
+    public final <V extends @Nullable Object> V query(TransactionalStore.Query<T, V> query) {
+        Running<T> here = runningHere();
+        try {
+            return here == null ? store.query(query) : query.run(here.transaction);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (Exception e) {
+            if (here != null) {
+                throw TransactionalStateMachine.<RuntimeException>undeclared(e);
+            }
+            throw ApplicationCode.unchecked(e);
+        }
+    }
+
+    /** The command may throw any exception, and its caller must learn the original one. */
+    @SuppressWarnings("unchecked")
+    private static <E extends Exception> E undeclared(Exception thrown) throws E {
+        throw (E) thrown;
+    }
+
+    private @Nullable Running<T> runningHere() {
+        Running<T> now = running;
+        return now != null && now.thread.equals(Thread.currentThread()) ? now : null;
+    }
+
+    // ---- commands ----
+
+    @Override
+    public final Bytes execute(Decision decision) {
+        C command = decodeCommand(decision);
+        R result;
+        try {
+            result =
+                    transact(
+                            transaction -> {
+                                checkVersionInUse(command);
+                                return execute(transaction, command);
+                            });
+        } catch (Rejected e) {
+            return rejection(decision, e.reason);
+        }
+        return encodeResult(result);
+    }
+
+    @Override
+    public final void applyGroupTimer(String name) {
+        try {
+            transact(
+                    transaction -> {
+                        onGroupTimer(transaction, name);
+                        return true;
+                    });
+        } catch (Rejected e) {
+            ThrownExceptions.log("the timer '" + name + "'", e.reason);
+        }
+    }
+
+    /** A step has thrown, and is undone. */
+    private static final class Rejected extends Exception {
+
+        private static final long serialVersionUID = 1;
+
+        private final Throwable reason;
+
+        Rejected(Throwable reason) {
+            super(null, reason, false, false);
+            this.reason = reason;
+        }
+    }
+
+    private <V extends @Nullable Object> V transact(TransactionalStore.Query<T, V> code)
+            throws Rejected {
+        GroupContext group = attachedContext();
+        Step<T, V> step = new Step<>(code, group == null ? null : new CommandContext(group));
+        beginChange();
+        try {
+            T transaction = begin();
+            V result;
+            try {
+                result = run(step, transaction);
+            } catch (Throwable e) {
+                ApplicationCode.rethrowIfLocal(e);
+                undo();
+                isBroken = false;
+                throw new Rejected(e);
+            }
+            if (step.context != null) {
+                step.context.publish();
+            }
+            batch.add(step);
+            isBroken = false;
+            return result;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private T begin() throws IOException {
+        return store.beginCommand(() -> groupContext().now());
+    }
+
+    private <V extends @Nullable Object> V run(Step<T, V> step, T transaction) throws Exception {
+        running = new Running<>(Thread.currentThread(), transaction, step.context);
+        try {
+            V result = step.code.run(transaction);
+            store.endCommand();
+            return result;
+        } finally {
+            running = null;
+        }
+    }
+
+    private void undo() throws IOException {
+        if (!store.undoCommand()) {
+            for (Step<T, ?> step : batch) {
+                redo(step);
+            }
+        }
+    }
+
+    private void redo(Step<T, ?> step) throws IOException {
+        CommandBoundary.reach();
+        if (step.context != null) {
+            step.context.rewind();
+        }
+        T transaction = begin();
+        try {
+            run(step, transaction);
+        } catch (Exception e) {
+            throw new IOException("a command has succeeded, but fails when it runs again: " + e, e);
+        }
+    }
+
+    private void beginChange() {
+        if (isBroken) {
+            throw new IllegalStateException("a change of the store has failed; open it again");
+        }
+        isBroken = true;
+    }
+
+    // ---- the store's part ----
+
+    @Override
+    public final long lastApplied() {
+        return store.position();
+    }
+
+    @Override
+    public final List<Bytes> apply(List<Decision> decisions) {
+        return DurableStateMachine.super.apply(decisions);
+    }
+
+    @Override
+    public final void skipTo(long position) {
+        commit(position, Map.of());
+    }
+
+    @Override
+    public final void commit(long position, Map<Bytes, Optional<Bytes>> sessionRows) {
+        beginChange();
+        unwrittenRows.putAll(sessionRows);
+        try {
+            if (position > store.position() || !batch.isEmpty()) {
+                store.commit(position, Collections.unmodifiableMap(unwrittenRows));
+                unwrittenRows.clear();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        batch.clear();
+        isBroken = false;
+    }
+
+    @Override
+    public final Map<Bytes, Bytes> sessionRows() {
+        return betweenBatches(store::sessionRows);
+    }
+
+    @Override
+    public final StateSnapshot prepareSnapshot() {
+        return betweenBatches(store::snapshot);
+    }
+
+    /**
+     * Captures the {@linkplain TransactionalStore#canonicalForm canonical form}, which another
+     * thread may write while commands go on. Internal.
+     *
+     * @hidden
+     */
+    public final StateSnapshot prepareCanonicalForm() {
+        return betweenBatches(store::canonicalForm);
+    }
+
+    @Override
+    public final void writeCanonical(DataOutputStream out) throws IOException {
+        try (StateSnapshot form = prepareCanonicalForm()) {
+            form.writeTo(out);
+        }
+    }
+
+    @Override
+    public final void restore(long position, InputStream in) throws IOException {
+        requireNoBatch();
+        store.restore(position, in);
+        unwrittenRows.clear();
+    }
+
+    private <V> V betweenBatches(ApplicationCode.IoSupplier<V> call) {
+        requireNoBatch();
+        try {
+            return call.get();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void requireNoBatch() {
+        if (isBroken || !batch.isEmpty()) {
+            throw new ConsensusError.Invalid(
+                            "this state machine has uncommitted commands of a replica that has stopped; close it, and create a new one")
+                    .asException();
+        }
+    }
+
+    /** Closes the store. */
+    @Override
+    public void close() {
+        store.close();
+    }
+}

@@ -1,0 +1,109 @@
+package io.quorate.api;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The database beneath a {@link TransactionalStateMachine}. Besides the application's data, it
+ * keeps a position and the replica's session rows, which the application must not see. {@code
+ * TransactionalStoreTck} checks an implementation.
+ *
+ * <p>A <em>batch</em> is all commands since the last {@link #commit}. Each of them runs between
+ * {@link #beginCommand} and either {@link #endCommand} or {@link #undoCommand}. What a command sees
+ * and does must not depend on where batches begin, since that differs between replicas.
+ *
+ * <p>An {@link IOException} reports the trouble of one machine, such as a full disk, and stops the
+ * replica. Any thread may call {@link #position} and {@link #query}; the other methods are called
+ * by one thread at a time.
+ *
+ * @param <T> what the application reads and writes through, such as a JDBC connection
+ */
+public interface TransactionalStore<T> extends AutoCloseable {
+
+    /**
+     * Reads a state.
+     *
+     * @param <T> what it reads through
+     * @param <V> the type of its result
+     */
+    @FunctionalInterface
+    interface Query<T, V extends @Nullable Object> {
+        V run(T transaction) throws Exception;
+    }
+
+    /** The position of the last commit or restore; 0 in a database that was never replicated. */
+    long position();
+
+    /** All committed session rows. */
+    Map<Bytes, Bytes> sessionRows() throws IOException;
+
+    /**
+     * Begins a command, which sees the changes of the batch so far.
+     *
+     * @param time the group's time, for a database that has a clock of its own
+     * @return valid until the command is ended or undone
+     */
+    T beginCommand(InstantSource time) throws IOException;
+
+    /**
+     * Adds the command's changes to the batch. Afterwards, they cannot make {@link #commit} fail.
+     *
+     * @throws IOException if the database has failed during the command, even if the application
+     *     has caught that failure
+     * @throws Exception any other one rejects the command, which is then undone. Every replica must
+     *     throw it alike, as for a violated constraint
+     */
+    void endCommand() throws Exception;
+
+    /**
+     * Discards the command's changes.
+     *
+     * @return false if the database has discarded the whole batch. Its other commands then run
+     *     again
+     * @throws IOException if the database has failed during the command, whatever the application
+     *     has thrown
+     */
+    boolean undoCommand() throws IOException;
+
+    /**
+     * Commits atomically: the batch, which may be empty, the position, and the changed session
+     * rows. It need not sync.
+     *
+     * @param position above {@link #position}
+     * @param sessionRows the new value for each key; an empty one deletes the row, if it exists
+     */
+    void commit(long position, Map<Bytes, Optional<Bytes>> sessionRows) throws IOException;
+
+    /**
+     * Runs a query that sees one committed state, the newest at its start, and cannot change it.
+     * Commands go on meanwhile.
+     */
+    <V extends @Nullable Object> V query(Query<T, V> query) throws Exception;
+
+    /**
+     * As {@link StateMachine#prepareSnapshot}, for the committed state with its session rows. No
+     * batch is open.
+     */
+    StateSnapshot snapshot() throws IOException;
+
+    /**
+     * As {@link #snapshot}, but the result writes the application's data in a {@linkplain
+     * CanonicalState canonical form}: without the position and the session rows. It need not make
+     * anything durable, and may be open together with a snapshot.
+     */
+    StateSnapshot canonicalForm() throws IOException;
+
+    /**
+     * As {@link StateMachine#restore}. No batch is open, but queries may run, and a snapshot may
+     * still be open; writing that one may fail afterwards.
+     */
+    void restore(long position, InputStream in) throws IOException;
+
+    /** Discards an open batch, and closes the database. Does nothing the second time. */
+    @Override
+    void close();
+}
