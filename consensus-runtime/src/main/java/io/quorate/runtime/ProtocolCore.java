@@ -36,6 +36,13 @@ public interface ProtocolCore<M> extends Input.Handler<M> {
     default void joinedAt(long position) {}
 
     /**
+     * Says that the state may have had data before position 1, which only its founding voters have.
+     * Called before {@link #start}. The core must send any other node a snapshot, and never
+     * position 1.
+     */
+    default void mayHaveInitialData() {}
+
+    /**
      * Starts the protocol after the replay.
      *
      * @param applied the highest position in the state machine, at least the snapshot's position.

@@ -292,7 +292,8 @@ final class CatchUp {
 
     void onLearn(NodeId from, Learn learn, Effects<PaxosMessage> effects) {
         keptLog.onContact(from, learn.first() - 1, clock.now());
-        if (learn.first() <= acceptor.trimmed()) {
+        if (learn.first() <= acceptor.trimmed()
+                || (learn.first() == 1 && configurations.lacksInitialData(from))) {
             offerSnapshot(from, learn.first(), effects);
             return;
         }

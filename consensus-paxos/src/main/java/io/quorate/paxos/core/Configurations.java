@@ -27,6 +27,8 @@ final class Configurations {
     private final TreeMap<Long, Configuration> decided = new TreeMap<>();
     private final Map<NodeId, Member> seen = new TreeMap<>();
 
+    private boolean mayHaveInitialData;
+
     Configurations(Configuration initial) {
         addMembers(initial);
         decided.put(initial.version(), initial);
@@ -41,6 +43,18 @@ final class Configurations {
     Configuration after(long position) {
         Map.Entry<Long, Configuration> entry = decided.floorEntry(position);
         return entry == null ? decided.firstEntry().getValue() : entry.getValue();
+    }
+
+    void onInitialData() {
+        mayHaveInitialData = true;
+    }
+
+    /**
+     * Whether a node must get slot 1 within a snapshot. Only the founding voters have the state
+     * before that slot, and after a change of the members, an ID no longer tells who they are.
+     */
+    boolean lacksInitialData(NodeId node) {
+        return mayHaveInitialData && (current().version() > 0 || !current().isVoter(node));
     }
 
     /** Adds a configuration that was decided. Its version is its slot. */

@@ -128,6 +128,11 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
     }
 
     @Override
+    public void mayHaveInitialData() {
+        configurations.onInitialData();
+    }
+
+    @Override
     public void start(long applied, Effects<PaxosMessage> effects) {
         check(
                 applied >= snapshotAtStart,

@@ -114,7 +114,7 @@ final class Voting {
             leasePromise.make(node.clock().now());
             roles.follow(Optional.of(from), "follows ballot " + Ballot.text(ballot), effects);
         }
-        List<Long> accepted = acceptor.accept(ballot, accept.items(), effects);
+        List<Long> accepted = acceptor.accept(ballot, wanted(accept.items()), effects);
         node.configurations().registerMembers(accept.items(), effects);
         for (long slot : accepted) {
             learner.accepted(slot, ballot);
@@ -129,6 +129,13 @@ final class Voting {
             long millis = acceptor.isPromiseDurable() ? leasePromise.millis() : 0;
             effects.send(from, reply(accept, accepted, millis));
         }
+    }
+
+    /** A node that leaves out slot 1 asks for it later, and is then offered a snapshot. */
+    private List<Item> wanted(List<Item> items) {
+        return node.configurations().lacksInitialData(node.self()) && learner.decided() == 0
+                ? items.stream().filter(item -> item.slot() > 1).toList()
+                : items;
     }
 
     private Accepted reply(Accept accept, List<Long> accepted, long promiseMillis) {

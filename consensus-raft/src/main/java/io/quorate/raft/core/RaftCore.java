@@ -72,6 +72,11 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     }
 
     @Override
+    public void mayHaveInitialData() {
+        node.snapshots().onInitialData();
+    }
+
+    @Override
     public void start(long applied, Effects<RaftMessage> effects) {
         recovery.finish(applied, node.configurations(), effects);
         node.terms().begin(recovery.hardState(), recovery.snapshotTerm(), effects);

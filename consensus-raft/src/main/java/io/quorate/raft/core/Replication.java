@@ -213,15 +213,16 @@ final class Replication {
 
     private void sendEmpty(NodeId to, Progress progress, Effects<RaftMessage> effects) {
         long prev = progress.nextIndex() - 1;
-        if (needsSnapshot(progress)) {
+        if (needsSnapshot(to, progress)) {
             sendAppend(to, progress, 0, 0, 0, List.of(), effects);
         } else {
             sendAppend(to, progress, prev, log.term(prev), node.commitIndex(), List.of(), effects);
         }
     }
 
-    private boolean needsSnapshot(Progress progress) {
-        return progress.state() == State.SNAPSHOT || progress.nextIndex() <= log.baseIndex();
+    private boolean needsSnapshot(NodeId peer, Progress progress) {
+        return progress.state() == State.SNAPSHOT
+                || progress.nextIndex() <= node.snapshots().lastOnlyInSnapshot(peer);
     }
 
     /**
@@ -260,7 +261,7 @@ final class Replication {
     private boolean send(
             NodeId to, Progress progress, boolean always, Effects<RaftMessage> effects) {
         long prev = progress.nextIndex() - 1;
-        if (needsSnapshot(progress)) {
+        if (needsSnapshot(to, progress)) {
             offerSnapshot(to, progress, effects);
             if (always) {
                 sendEmpty(to, progress, effects);
@@ -347,7 +348,7 @@ final class Replication {
                                 config.flow().inflightMessagesMax(),
                                 config.flow().inflightBytesMax())
                         && log.matches(last, entries.get(entries.size() - 1).term())
-                        && log.baseIndex() < first;
+                        && node.snapshots().lastOnlyInSnapshot(to) < first;
         if (wanted) {
             sendAppend(
                     to,
@@ -385,7 +386,8 @@ final class Replication {
                     reply.matchIndex(),
                     log.lastIndex());
             progress.matched(reply, node.now());
-            if (progress.state() == State.SNAPSHOT && reply.matchIndex() >= log.baseIndex()) {
+            if (progress.state() == State.SNAPSHOT
+                    && reply.matchIndex() >= node.snapshots().lastOnlyInSnapshot(from)) {
                 progress.probe(progress.matchIndex() + 1);
             }
             node.snapshots().onMatched(from, progress.matchIndex(), node.now());
@@ -414,6 +416,10 @@ final class Replication {
         }
         SnapshotTracker snapshots = node.snapshots();
         check(snapshots.index() >= log.baseIndex(), "no snapshot for entries that were compacted");
+        if (snapshots.index() == 0) {
+            // The host is taking the first snapshot.
+            return;
+        }
         progress.sendingSnapshot();
         snapshots.onOffered(to);
         new RaftMessage.InstallSnapshot(node.term(), snapshots.index(), snapshots.term())

@@ -25,6 +25,7 @@ final class SnapshotTracker {
     private long term;
     private long nextTick;
     private boolean releaseDue;
+    private boolean mayHaveInitialData;
 
     SnapshotTracker(
             RaftConfig config,
@@ -53,6 +54,22 @@ final class SnapshotTracker {
     /** The term of the last entry in the newest snapshot. */
     long term() {
         return term;
+    }
+
+    void onInitialData() {
+        mayHaveInitialData = true;
+    }
+
+    /**
+     * The last entry that a peer can get only within a snapshot. Only the founding voters have the
+     * state before entry 1, and after a change of the members, an ID no longer tells who they are.
+     */
+    long lastOnlyInSnapshot(NodeId peer) {
+        if (!mayHaveInitialData || log.baseIndex() > 0) {
+            return log.baseIndex();
+        }
+        Configuration newest = configurations.at(log.lastIndex());
+        return newest.index() == 0 && newest.isVoter(peer) ? 0 : 1;
     }
 
     void takeIfDue(long applied, long now, Effects<RaftMessage> effects) {

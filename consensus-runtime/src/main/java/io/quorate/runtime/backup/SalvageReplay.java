@@ -54,8 +54,10 @@ public final class SalvageReplay {
         this.target = target;
         this.applied = Map.copyOf(applied);
         this.warnings = warnings;
+        List<SurvivingState> empty =
+                survivors.mayHaveInitialData() ? List.of() : List.of(SurvivingState.EMPTY);
         this.bases =
-                Stream.of(stores, survivors.snapshots(), List.of(SurvivingState.EMPTY))
+                Stream.of(stores, survivors.snapshots(), empty)
                         .flatMap(List::stream)
                         .sorted(Comparator.comparingLong(SurvivingState::position).reversed())
                         .toList();

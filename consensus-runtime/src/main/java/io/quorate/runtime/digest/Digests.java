@@ -1,6 +1,8 @@
 package io.quorate.runtime.digest;
 
+import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.Bytes;
+import io.quorate.api.CanonicalState;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
@@ -11,7 +13,6 @@ import io.quorate.api.StateComparison;
 import io.quorate.api.StateComparison.Result;
 import io.quorate.api.StateComparison.Verdict;
 import io.quorate.api.StateMachine;
-import io.quorate.api.TypedStateMachine;
 import io.quorate.api.VersionedStateMachine;
 import io.quorate.api.support.SpoolFolder;
 import io.quorate.runtime.digest.DigestMessages.Answer;
@@ -83,10 +84,12 @@ public final class Digests implements AutoCloseable {
     /**
      * Creates the part, without starting it.
      *
+     * @param row a row of the library that the state's digest may include, and that replicas need
+     *     not have alike; empty bytes for none
      * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Diverged} if this
      *     replica has diverged before
      */
-    public Digests(Parts group) {
+    public Digests(Parts group, Supplier<Bytes> row) {
         EngineContext context = group.context;
         this.mark = DivergenceMark.in(context.storage(), context.group());
         Optional<ConsensusError.Diverged> earlier = mark.read();
@@ -97,13 +100,15 @@ public final class Digests implements AutoCloseable {
         this.group = group;
         this.self = context.self();
         this.reader = new StateReader(context.stateMachine(), group.lanes, group.spools);
+        int version =
+                context.stateMachine() instanceof VersionedStateMachine versioned
+                        ? versioned.stateMachineVersion()
+                        : 0;
         this.samples =
                 new Samples(
-                        context.stateMachine() instanceof VersionedStateMachine versioned
-                                ? versioned.stateMachineVersion()
-                                : 0,
+                        () -> Sample.versionOf(version, row.get()),
                         group.state.lastApplied(),
-                        context.stateMachine() instanceof TypedStateMachine,
+                        context.stateMachine() instanceof AbstractTypedStateMachine,
                         reader,
                         group.lanes::nanoTime);
         this.rounds =
@@ -127,6 +132,11 @@ public final class Digests implements AutoCloseable {
                         isHosted);
         this.machine =
                 new ObservedStateMachine(group.state, samples, reader, schedule, group.spools);
+    }
+
+    /** The SHA-256 of a state's canonical form. The caller has exclusive use of the state. */
+    public static Bytes hashOf(CanonicalState state) throws IOException {
+        return new StateHash(true).of(out -> CanonicalState.write(state, out)).digest();
     }
 
     /** The state machine for the engine. */

@@ -86,7 +86,7 @@ final class ObservedStateMachine implements StateMachine {
 
     @Override
     public StateSnapshot prepareSnapshot() {
-        reader.giveWay();
+        reader.giveWayToSnapshot();
         StateSnapshot snapshot = spools.during(machine::prepareSnapshot);
         reader.onEngineSnapshotOpened();
         return new EngineSnapshot(snapshot);

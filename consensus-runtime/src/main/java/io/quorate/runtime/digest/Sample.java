@@ -1,12 +1,28 @@
 package io.quorate.runtime.digest;
 
+import io.quorate.api.Bytes;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 
 /**
  * What one replica contributes to a comparison at one position.
  *
- * @param version the version of its application
+ * @param version see {@link #versionOf}
  * @param state empty if the request did not ask for it, or for the reason in {@code problem}
  */
 record Sample(
-        int version, RejectedPositions rejected, Optional<Fingerprint> state, String problem) {}
+        int version, RejectedPositions rejected, Optional<Fingerprint> state, String problem) {
+
+    /**
+     * The version of the application, or a negative number that stands for it and for a row of the
+     * library in its state. So replicas that differ only in that row are not compared, also by
+     * earlier releases.
+     */
+    static int versionOf(int application, Bytes row) {
+        CRC32C hash = new CRC32C();
+        row.update(hash);
+        return row.isEmpty()
+                ? application
+                : (31 * (int) hash.getValue() + application) | Integer.MIN_VALUE;
+    }
+}

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -33,6 +34,9 @@ final class Samples implements DigestPositions {
         final long position;
         long askedNanos;
 
+        /** The {@link Sample#version} when the state was read. */
+        int version;
+
         /** Null until the state has reached the position; cancelled if it has missed it. */
         @Nullable CompletableFuture<Reading> reading;
 
@@ -46,7 +50,7 @@ final class Samples implements DigestPositions {
         }
     }
 
-    private final int version;
+    private final IntSupplier version;
     private final StateReader reader;
     private final Optional<Rejections> rejections;
     private final LongSupplier nanoTime;
@@ -65,7 +69,7 @@ final class Samples implements DigestPositions {
      * @param hasRejections whether the results are those of a typed state machine
      */
     Samples(
-            int version,
+            IntSupplier version,
             long position,
             boolean hasRejections,
             StateReader reader,
@@ -117,8 +121,9 @@ final class Samples implements DigestPositions {
 
     private Sample sample(Request request, Reading reading) {
         rejections.ifPresent(known -> known.release(request.compared()));
+        Wanted asked = request.withState() ? wanted.get(request.round()) : null;
         return new Sample(
-                version,
+                asked == null ? version.getAsInt() : asked.version,
                 rejections
                         .map(known -> known.upTo(request.position()))
                         .orElse(RejectedPositions.UNKNOWN),
@@ -201,7 +206,10 @@ final class Samples implements DigestPositions {
     private synchronized boolean claim(long reached, CompletableFuture<Reading> reading) {
         dropWaiting(reached);
         List<Wanted> due = waiting().filter(each -> each.position == reached).toList();
-        due.forEach(each -> each.reading = reading);
+        for (Wanted each : due) {
+            each.reading = reading;
+            each.version = version.getAsInt();
+        }
         isWaiting = waiting().findAny().isPresent();
         return !due.isEmpty();
     }

@@ -5,6 +5,7 @@ import io.quorate.api.CanonicalState;
 import io.quorate.api.FileSnapshot;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.support.FutureFailure;
 import io.quorate.api.support.SpoolFolder;
 import io.quorate.runtime.host.Attempt;
@@ -20,10 +21,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes the {@link Fingerprint} of an application's state: of its {@linkplain CanonicalState
- * canonical form} if it has one, and otherwise of a snapshot, which the background lane hashes.
+ * canonical form} if it has one, and otherwise of a snapshot. The background lane hashes a
+ * snapshot, and the canonical form of a store.
  *
  * <p>Invariant: its snapshot is never open together with one of the engine, since a state machine
- * may rely on having one at a time. The engine's has precedence.
+ * may rely on having one at a time. The engine's has precedence. A store's canonical form is no
+ * such snapshot.
  */
 final class StateReader {
 
@@ -74,7 +77,7 @@ final class StateReader {
 
     /** Whether {@link #read} can begin now. */
     boolean isFree() {
-        return machine instanceof CanonicalState || (hashing == null && engineSnapshots.get() == 0);
+        return hashing == null && (machine instanceof CanonicalState || engineSnapshots.get() == 0);
     }
 
     /**
@@ -96,6 +99,8 @@ final class StateReader {
             throws IOException {
         if (isClosed) {
             result.cancel(false);
+        } else if (machine instanceof TransactionalStateMachine<?, ?, ?> stored) {
+            hashInBackground(stored.prepareCanonicalForm(), startNanos, hash, result);
         } else if (machine instanceof CanonicalState canonical) {
             Fingerprint state = hash.of(out -> CanonicalState.write(canonical, out));
             spent(startNanos, hash.size());
@@ -113,8 +118,16 @@ final class StateReader {
             hasFiles = true;
             snapshot.close();
             result.complete(withoutDigest(startNanos));
-            return;
+        } else {
+            hashInBackground(snapshot, startNanos, hash, result);
         }
+    }
+
+    private void hashInBackground(
+            StateSnapshot snapshot,
+            long startNanos,
+            StateHash hash,
+            CompletableFuture<Reading> result) {
         Hashing started = new Hashing(snapshot, hash, lanes.nanoTime() - startNanos, result);
         hashing = started;
         lanes.background(started::run);
@@ -147,6 +160,13 @@ final class StateReader {
             running.hash.cancel();
             running.lock.lock();
             running.endAndUnlock();
+        }
+    }
+
+    /** The caller is about to capture the state for the engine. */
+    void giveWayToSnapshot() {
+        if (!(machine instanceof CanonicalState)) {
+            giveWay();
         }
     }
 

@@ -197,6 +197,9 @@ final class Verdicts {
     }
 
     private static String whyOtherKind(Kind own, Kind others) {
+        if (own.version != others.version && (own.version < 0 || others.version < 0)) {
+            return "it runs another version of the application or of Quorate than others, or its database has yet to get their mark";
+        }
         return own.version == others.version
                 ? "only some members implement CanonicalState"
                 : "it runs version %d of the application, and others run version %d"

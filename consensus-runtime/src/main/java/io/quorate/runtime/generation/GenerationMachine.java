@@ -7,12 +7,14 @@ import io.quorate.api.Decision;
 import io.quorate.api.Membership;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.host.InitialData;
 import io.quorate.runtime.support.StateWithCommands;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariant: after {@link Seal.Open}, this object never touches the state again, because the
  * state belongs to the next generation.
  */
-final class GenerationMachine implements StateMachine {
+final class GenerationMachine implements StateMachine, InitialData.Source {
 
     /** Is notified of each {@link Seal} that takes effect, on the engine's apply thread. */
     interface Listener {
@@ -113,6 +115,12 @@ final class GenerationMachine implements StateMachine {
     /** Whether {@link Seal.Open} was applied, so that the state belongs to the next generation. */
     boolean isOver() {
         return next != null;
+    }
+
+    /** A later generation begins with a snapshot. */
+    @Override
+    public Optional<InitialData> initialData() {
+        return generation.number() == 0 ? InitialData.of(state) : Optional.empty();
     }
 
     @Override

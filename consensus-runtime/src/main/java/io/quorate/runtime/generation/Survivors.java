@@ -11,6 +11,7 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StorageContext;
+import io.quorate.runtime.database.DatabaseRecord;
 import io.quorate.runtime.generation.GenerationMachine.Closing;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.Incarnations;
@@ -165,6 +166,12 @@ public final class Survivors {
         if (newest.isPresent()) {
             newest.get().loader().loadInto(state);
         }
+    }
+
+    /** Whether an empty state may not be the one before position 1, as with a state on disk. */
+    public boolean mayHaveInitialData() {
+        return storages.values().stream()
+                .anyMatch(stored -> DatabaseRecord.existsIn(stored.storage(), group));
     }
 
     /** The snapshots that are not known to be damaged. */

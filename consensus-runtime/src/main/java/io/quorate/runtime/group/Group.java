@@ -1,10 +1,12 @@
 package io.quorate.runtime.group;
 
 import io.quorate.api.BackupStatus;
+import io.quorate.api.Bytes;
 import io.quorate.api.Callbacks;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.DurableStateMachine;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineListener;
 import io.quorate.api.GroupAdmin;
@@ -19,6 +21,7 @@ import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.backup.BackupTaker;
 import io.quorate.runtime.backup.ScheduledBackup;
+import io.quorate.runtime.database.GroupDatabase;
 import io.quorate.runtime.digest.Digests;
 import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.generation.SwitchableEngine;
@@ -29,6 +32,7 @@ import io.quorate.runtime.host.MemoryBudget;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.poll.Polls;
+import io.quorate.runtime.session.DatabaseOwner;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.runtime.session.SubmittedCommands;
 import io.quorate.runtime.storage.FreeSpace;
@@ -55,6 +59,10 @@ public final class Group implements AutoCloseable {
     private final EngineContext context;
     private final Lanes lanes;
     private final PeerCalls calls;
+
+    /** Empty unless the group has sessions, and its state is on disk. */
+    private final Optional<GroupDatabase> database;
+
     private final Optional<ReplicaSessions> sessions;
     private final Optional<Digests> digests;
     private final ConsensusEngine engine;
@@ -90,6 +98,13 @@ public final class Group implements AutoCloseable {
                                         ReservedGroups.CALLS + context.group()),
                                 lanes,
                                 context.seed()));
+        this.history = plan.history;
+        this.database =
+                plan.submitLimits.isPresent()
+                                && context.stateMachine() instanceof DurableStateMachine
+                        ? Optional.of(new GroupDatabase(context, lanes, calls, history))
+                        : Optional.empty();
+        DatabaseOwner owner = database.map(GroupDatabase::owner).orElse(DatabaseOwner.NONE);
         this.sessions =
                 plan.submitLimits.map(
                         limits ->
@@ -98,10 +113,12 @@ public final class Group implements AutoCloseable {
                                                 context,
                                                 limits,
                                                 plan.newLanes("submit"),
-                                                plan.wallMillis)));
+                                                plan.wallMillis,
+                                                owner)));
+        database.ifPresent(created -> created.prepare(sessions.orElseThrow(), this::stopFor));
         this.digests = sessions.map(created -> parts.add(newDigests(created, plan.digestInterval)));
         this.scheduled = plan.schedule.map(schedule -> parts.add(newBackup(schedule)));
-        this.history = plan.schedule.map(GroupBuilder.Schedule::history).orElse(Optional::empty);
+
         this.engine =
                 parts.add(plan.engine.apply(context.withStateMachine(outermostState()), plan));
         Polls polls = parts.add(new Polls(lanes, Duration.ofMillis(100), Integer.MAX_VALUE));
@@ -113,6 +130,7 @@ public final class Group implements AutoCloseable {
         addConcerns(snapshots::concerns);
         digests.ifPresent(created -> addConcerns(created::concerns));
         scheduled.ifPresent(backup -> addConcerns(backup::concerns));
+        database.ifPresent(created -> addConcerns(created::concerns));
         watchProgress();
     }
 
@@ -124,9 +142,11 @@ public final class Group implements AutoCloseable {
 
     private StateMachine outermostState() {
         StateMachine state = digests.map(Digests::stateMachine).orElse(context.stateMachine());
-        return scheduled
-                .map(backup -> backup.record(state, SubmittedCommands::timeOf))
-                .orElse(state);
+        StateMachine recorded =
+                scheduled
+                        .map(backup -> backup.record(state, SubmittedCommands::timeOf))
+                        .orElse(state);
+        return database.map(created -> created.wrap(recorded)).orElse(recorded);
     }
 
     private final class Subject implements BackupSubject {
@@ -180,7 +200,8 @@ public final class Group implements AutoCloseable {
                         () -> ServingLane.of(engine()),
                         interval,
                         () -> engine().status(),
-                        this::stopFor));
+                        this::stopFor),
+                () -> database.map(GroupDatabase::visibleMark).orElse(Bytes.EMPTY));
     }
 
     private long snapshotBytes() {
@@ -204,6 +225,7 @@ public final class Group implements AutoCloseable {
         sessions.ifPresent(created -> created.start(engine));
         digests.ifPresent(created -> created.start(snapshotBytes()));
         calls.start();
+        database.ifPresent(created -> created.start(engine));
         scheduled.ifPresent(backup -> backup.start(new Subject()));
     }
 

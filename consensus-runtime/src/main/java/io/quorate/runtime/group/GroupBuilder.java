@@ -30,16 +30,14 @@ public final class GroupBuilder {
     Optional<Path> backupFolder = Optional.empty();
     Optional<Schedule> schedule = Optional.empty();
     Optional<CallbackPool> callbackPool = Optional.empty();
+    Supplier<Optional<String>> history = Optional::empty;
     Duration digestInterval = DigestInterval.MIN;
     LongSupplier wallMillis = System::currentTimeMillis;
     Function<String, Optional<String>> addressProblem = address -> Optional.empty();
     private Function<String, Lanes> lanes = Lanes::withThreads;
 
     /** See {@link #scheduledBackups}. */
-    record Schedule(
-            BackupScheduler scheduler,
-            Supplier<String> storage,
-            Supplier<Optional<String>> history) {}
+    record Schedule(BackupScheduler scheduler, Supplier<String> storage) {}
 
     private GroupBuilder(
             EngineContext context,
@@ -91,13 +89,16 @@ public final class GroupBuilder {
      * to change its engine.
      *
      * @param storage as for {@link BackupScheduler#add}
-     * @param history as {@link BackupSubject#history}
      */
     public GroupBuilder scheduledBackups(
-            Optional<BackupScheduler> scheduler,
-            Supplier<String> storage,
-            Supplier<Optional<String>> history) {
-        schedule = scheduler.map(present -> new Schedule(present, storage, history));
+            Optional<BackupScheduler> scheduler, Supplier<String> storage) {
+        schedule = scheduler.map(present -> new Schedule(present, storage));
+        return this;
+    }
+
+    /** Sets the ID for the group's backups and its database, as {@link BackupSubject#history}. */
+    public GroupBuilder history(Supplier<Optional<String>> id) {
+        history = id;
         return this;
     }
 

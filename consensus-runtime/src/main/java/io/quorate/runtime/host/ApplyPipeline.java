@@ -148,14 +148,14 @@ final class ApplyPipeline {
      *
      * @param isAwaited whether a caller may be waiting for the batch; if not, {@link ApplyPace} may
      *     delay it
+     * @param positionMax the last position that may be applied
      */
-    void advance(boolean isAwaited) {
-        if (busy
-                || handedOver == decided
-                || (!isAwaited && pace.holds(queue.size(), queuedBytes))) {
+    void advance(boolean isAwaited, long positionMax) {
+        long last = Math.min(decided, positionMax);
+        if (busy || handedOver >= last || (!isAwaited && pace.holds(queue.size(), queuedBytes))) {
             return;
         }
-        Batch batch = nextBatch();
+        Batch batch = nextBatch(last);
         Invariant.check(
                 batch.upTo() > handedOver,
                 "a batch up to position %d follows one up to %d",
@@ -168,19 +168,22 @@ final class ApplyPipeline {
         lanes.applyBatch(batch.items().size(), beganNanos -> apply(batch, queuedNanos, beganNanos));
     }
 
-    private Batch nextBatch() {
+    private Batch nextBatch(long last) {
         int countMax = Math.min(BATCH_DECISIONS_MAX, cost.batchMax());
         List<Item> items = new ArrayList<>(Math.min(queue.size(), countMax));
         long bytes = 0;
-        while (!queue.isEmpty() && items.size() < countMax && bytes < BATCH_BYTES_MAX) {
+        while (hasCommandUpTo(last) && items.size() < countMax && bytes < BATCH_BYTES_MAX) {
             Item item = queue.removeFirst();
             bytes += item.decision().command().size();
             items.add(item);
         }
         queuedBytes -= bytes;
-        boolean all = queue.isEmpty();
-        long upTo = all ? decided : items.get(items.size() - 1).decision().position();
+        long upTo = hasCommandUpTo(last) ? items.get(items.size() - 1).decision().position() : last;
         return new Batch(items, upTo);
+    }
+
+    private boolean hasCommandUpTo(long position) {
+        return !queue.isEmpty() && queue.getFirst().decision().position() <= position;
     }
 
     /**
@@ -218,7 +221,7 @@ final class ApplyPipeline {
                 "positions up to %d are passed over, and the state machine is at %d",
                 position,
                 applied);
-        while (!queue.isEmpty() && queue.getFirst().decision().position() <= position) {
+        while (hasCommandUpTo(position)) {
             queuedBytes -= queue.removeFirst().decision().command().size();
         }
         decided = Math.max(decided, position);
@@ -260,8 +263,9 @@ final class ApplyPipeline {
                 batch.items().isEmpty() ? batch.upTo() : batch.items().get(0).decision().position();
         ConsensusError why =
                 failure instanceof ConsensusException known
-                                && known.error() instanceof ConsensusError.Corrupt damage
-                        ? damage
+                                && (known.error() instanceof ConsensusError.Corrupt
+                                        || known.error() instanceof ConsensusError.ApplyFailed)
+                        ? known.error()
                         : new ConsensusError.ApplyFailed(position, failure.toString());
         onFailure.accept(new ConsensusException(why, failure));
     }

@@ -70,6 +70,7 @@ final class CoreLoop<M> implements Loop<M> {
     private final ApplyPipeline pipeline;
     private final OpenRequests<M> requests;
     private final Snapshots<M> snapshots;
+    private final FirstSnapshot firstSnapshot;
     private final StatusBoard board;
     private final StallWatch<M> stalls;
     private final FastForward<M> fastForward;
@@ -128,6 +129,12 @@ final class CoreLoop<M> implements Loop<M> {
         this.snapshots =
                 new Snapshots<>(
                         context, spec.codec(), lanes, core, effects, pipeline, outbox, this);
+        this.firstSnapshot =
+                new FirstSnapshot(
+                        InitialData.of(context.stateMachine()).orElse(null),
+                        pipeline,
+                        snapshots,
+                        this);
         int electionTicks = core.electionTicks();
         this.roundTrip = new RoundTrip<>(spec, context.transport(), this, effects, electionTicks);
         this.probes = new LivenessProbes<>(core, this, outbox, electionTicks);
@@ -187,6 +194,7 @@ final class CoreLoop<M> implements Loop<M> {
         effects.reset(log.lastLsn(), applied);
         requests.ticked();
         GroupHost.of(context).ifPresent(host -> core.joinedAt(host.joinedAt()));
+        InitialData.of(context.stateMachine()).ifPresent(data -> core.mayHaveInitialData());
         core.start(applied, effects);
         core.checkInvariants();
         board.running();
@@ -440,7 +448,7 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     private void advancePipeline() {
-        pipeline.advance(board.core().leading() || !requests.isEmpty());
+        pipeline.advance(board.core().leading() || !requests.isEmpty(), firstSnapshot.advance());
     }
 
     /** Delivers the ticks that are due to the core, and expires timeouts. */

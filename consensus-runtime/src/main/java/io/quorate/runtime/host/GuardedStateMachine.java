@@ -10,6 +10,7 @@ import io.quorate.api.support.CommandBoundary;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * <p>Invariant: once {@link #close} has returned, no call begins, and a running one passes no
  * {@link CommandBoundary}. Until that call returns, it is among the {@link UnfinishedCalls}.
  */
-final class GuardedStateMachine implements StateMachine {
+final class GuardedStateMachine implements StateMachine, InitialData.Source {
 
     private static final Logger LOG = LoggerFactory.getLogger(GuardedStateMachine.class);
 
@@ -51,6 +52,11 @@ final class GuardedStateMachine implements StateMachine {
     GuardedStateMachine(EngineContext context) {
         this.context = context;
         this.state = context.stateMachine();
+    }
+
+    @Override
+    public Optional<InitialData> initialData() {
+        return InitialData.of(state);
     }
 
     @Override

@@ -128,16 +128,20 @@ final class HostedGroup implements ReplicaRuntime.Group {
                 .digestInterval(node.plan().digestInterval())
                 .callbackPool(node.callbacks())
                 .backups(node.plan().folder())
-                .scheduledBackups(
-                        node.backups(),
-                        () -> withLineage(incarnation),
-                        () -> Optional.of(withLineage(gate.status().id().orElse(incarnation))));
+                .scheduledBackups(node.backups(), () -> withLineage(incarnation))
+                .history(() -> Optional.of(withLineage(gate.status().id().orElse(incarnation))));
     }
 
     /** An ID of the node, extended to tell this group from all its others, past and future. */
     private String withLineage(String id) {
         Lineage lineage = catalog.get(number).lineage();
-        return "%s-group-%s-%x-%s".formatted(id, number, lineage.founders(), lineage.life());
+        return id
+                + "-group-"
+                + number
+                + "-"
+                + Long.toHexString(lineage.founders())
+                + "-"
+                + lineage.life();
     }
 
     /** Recovers the replica. If that fails, the group is closed. */

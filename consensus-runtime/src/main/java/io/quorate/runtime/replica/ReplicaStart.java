@@ -167,8 +167,8 @@ final class ReplicaStart {
                                 .backups(context.directory())
                                 .scheduledBackups(
                                         newScheduler().map(parts::add),
-                                        storage.incarnation()::toString,
-                                        () -> gate.status().id())
+                                        storage.incarnation()::toString)
+                                .history(() -> gate.status().id())
                                 .addresses(plan.transport()::addressProblem)
                                 .build());
         group.engine().addListener(new EventLog());

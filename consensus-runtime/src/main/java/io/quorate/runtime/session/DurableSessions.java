@@ -8,6 +8,7 @@ import io.quorate.api.DurableStateMachine;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.support.CommandBoundary;
+import io.quorate.api.support.FutureFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -28,6 +29,9 @@ import java.util.function.Supplier;
  */
 final class DurableSessions implements StateMachine {
 
+    private static final String WAY_BACK =
+            ". Delete no file: no command is lost. If all replicas stop here, change execute so that it returns a result for this command, and start them with that code; otherwise fix this machine, and start its replica again";
+
     /** The state machines whose transaction was left open when their replica was closed. */
     private static final Set<DurableStateMachine> CUT_OFF =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -37,6 +41,7 @@ final class DurableSessions implements StateMachine {
     private final Deduplicator deduplicator;
     private final ReplicatedContext context;
     private final LongConsumer marker;
+    private final DatabaseOwner owner;
 
     /** Whether the stored rows name another version than this state machine's as their writer. */
     private boolean hasOtherWriter;
@@ -50,27 +55,30 @@ final class DurableSessions implements StateMachine {
             DurableStateMachine state,
             SessionRows rows,
             Deduplicator deduplicator,
-            LongConsumer marker) {
+            LongConsumer marker,
+            DatabaseOwner owner) {
         if (CUT_OFF.contains(state)) {
             throw new ConsensusError.Invalid(
                             "this state machine has uncommitted commands of a closed replica; close it, and create a new one")
                     .asException();
         }
         this.marker = marker;
+        this.owner = owner;
         this.state = state;
         this.rows = rows;
         this.deduplicator = deduplicator;
         this.context = deduplicator.context();
-        context.attach(loadRows());
+        Map<Bytes, Bytes> stored = state.sessionRows();
+        owner.onStart(state.lastApplied(), stored);
+        load(stored);
+        context.attach(stored);
     }
 
-    /** Loads the committed rows, unless they are too new, and returns them. */
-    private Map<Bytes, Bytes> loadRows() {
-        Map<Bytes, Bytes> stored = state.sessionRows();
+    /** Loads the committed rows, unless they are too new. */
+    private void load(Map<Bytes, Bytes> stored) {
         context.own().checkReads(stored);
         deduplicator.load(stored, List.of());
         hasOtherWriter = !StateVersion.of(stored).equals(context.own());
-        return stored;
     }
 
     @Override
@@ -101,7 +109,7 @@ final class DurableSessions implements StateMachine {
             changes.put(SessionRows.TIME_KEY, timeRow());
             hasOtherWriter = false;
         }
-        state.commit(position, changes);
+        owner.commit(state, position, changes);
     }
 
     /** Its format depends on the writer, and keeps out a build without versions even at time 0. */
@@ -116,14 +124,31 @@ final class DurableSessions implements StateMachine {
         List<Bytes> results = new ArrayList<>(decisions.size());
         for (Decision decision : decisions) {
             CommandBoundary.reach();
-            results.add(state.execute(decision));
+            results.add(execute(decision));
         }
         return results;
     }
 
+    private Bytes execute(Decision decision) {
+        try {
+            return state.execute(decision);
+        } catch (RuntimeException | Error e) {
+            if (e instanceof ConsensusException) {
+                throw e;
+            }
+            Throwable cause = FutureFailure.of(e);
+            throw new ConsensusException(
+                    new ConsensusError.ApplyFailed(decision.position(), cause + WAY_BACK), cause);
+        }
+    }
+
     @Override
     public void skipTo(long position) {
-        state.skipTo(position);
+        if (owner.hasChange()) {
+            commit(position);
+        } else {
+            state.skipTo(position);
+        }
     }
 
     @Override
@@ -137,6 +162,7 @@ final class DurableSessions implements StateMachine {
     @Override
     public void restore(long position, InputStream in) throws IOException {
         SnapshotWithRows snapshot = SnapshotWithRows.open(in);
+        owner.beforeRestore(position);
         if (snapshot.rows().isEmpty()) {
             // The rows are within the state, so one that is too new is refused only afterwards,
             // and again at each start.
@@ -159,7 +185,9 @@ final class DurableSessions implements StateMachine {
             }
             state.commit(position, added);
         }
-        loadRows();
+        Map<Bytes, Bytes> stored = state.sessionRows();
+        owner.onRestored(position, stored);
+        load(stored);
         deduplicator.onPlainCommands();
     }
 

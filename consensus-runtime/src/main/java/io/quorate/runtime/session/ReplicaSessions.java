@@ -89,6 +89,20 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
      */
     public ReplicaSessions(
             EngineContext context, SubmitLimits limits, Lanes lanes, LongSupplier wallMillis) {
+        this(context, limits, lanes, wallMillis, DatabaseOwner.NONE);
+    }
+
+    /**
+     * As the other constructor, with the owner of a state on disk. Internal.
+     *
+     * @hidden
+     */
+    public ReplicaSessions(
+            EngineContext context,
+            SubmitLimits limits,
+            Lanes lanes,
+            LongSupplier wallMillis,
+            DatabaseOwner owner) {
         StateMachine state = context.stateMachine();
         SessionRows rows = new SessionRows(state instanceof DurableStateMachine);
         PositionMarker marker = PositionMarker.firstSession(context);
@@ -124,7 +138,8 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         lacksRows,
                         firstBlank::isSet);
         rememberOrder();
-        this.stateMachine = code.wrap(code.get(() -> wrap(state, rows, deduplicator, marker::set)));
+        this.stateMachine =
+                code.wrap(code.get(() -> wrap(state, rows, deduplicator, marker::set, owner)));
 
         if (applied > 0) {
             deduplicator.onPlainCommands();
@@ -175,13 +190,17 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         Deduplicator deduplicator =
                 new Deduplicator(state, rows, (session, sequence, outcome) -> {}, position -> {});
         deduplicator.keys().heap().detach();
-        return wrap(state, rows, deduplicator, position -> {});
+        return wrap(state, rows, deduplicator, position -> {}, DatabaseOwner.NONE);
     }
 
     private static StateMachine wrap(
-            StateMachine state, SessionRows rows, Deduplicator deduplicator, LongConsumer marker) {
+            StateMachine state,
+            SessionRows rows,
+            Deduplicator deduplicator,
+            LongConsumer marker,
+            DatabaseOwner owner) {
         return state instanceof DurableStateMachine durable
-                ? new DurableSessions(durable, rows, deduplicator, marker)
+                ? new DurableSessions(durable, rows, deduplicator, marker, owner)
                 : new MemorySessions(state, deduplicator, marker);
     }
 

@@ -123,7 +123,8 @@ final class DigestRig {
                                     () -> offersLane ? Optional.of(this::apply) : Optional.empty(),
                                     interval,
                                     this::status,
-                                    why -> failure = Optional.of(why)));
+                                    why -> failure = Optional.of(why)),
+                            () -> Bytes.EMPTY);
             digests.start(snapshotBytes);
             calls.start();
         }

@@ -53,7 +53,7 @@ class DigestRaceTest {
                     Echo state = new Echo();
                     QueuedLanes lanes = new QueuedLanes();
                     StateReader reader = new StateReader(state, lanes, SpoolFolder.NONE);
-                    Samples samples = new Samples(0, 0, true, reader, () -> 0);
+                    Samples samples = new Samples(() -> 0, 0, true, reader, () -> 0);
                     StateMachine machine =
                             new ObservedStateMachine(
                                     state, samples, reader, new Silent(), SpoolFolder.NONE);

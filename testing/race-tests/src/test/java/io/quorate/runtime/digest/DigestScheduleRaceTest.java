@@ -95,7 +95,7 @@ class DigestScheduleRaceTest {
     private static final class World implements DigestSchedule.Comparisons {
         final QueuedLanes lanes = new QueuedLanes();
         final StateReader reader = new StateReader(new Echo(), lanes, SpoolFolder.NONE);
-        final Samples samples = new Samples(0, 0, true, reader, lanes::nanoTime);
+        final Samples samples = new Samples(() -> 0, 0, true, reader, lanes::nanoTime);
         final DigestSchedule schedule =
                 new DigestSchedule(
                         this,

@@ -93,13 +93,13 @@ class ApplyPipelineRaceTest {
             SingleProposal proposal = new SingleProposal(1, 0, results::addAndGet);
             proposal.assign(position, 1);
             pipeline.add(position, 1, Bytes.EMPTY, proposal);
-            pipeline.advance(true);
+            pipeline.advance(true, Long.MAX_VALUE);
         }
 
         private void applied(long position) {
             check(results.get() == position, "the results come first");
             pipeline.batchDone(position);
-            pipeline.advance(true);
+            pipeline.advance(true, Long.MAX_VALUE);
         }
     }
 }
