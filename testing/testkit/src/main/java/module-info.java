@@ -17,11 +17,13 @@ module io.quorate.testkit {
     exports io.quorate.testkit.kv;
     exports io.quorate.testkit.net;
     exports io.quorate.testkit.storage;
+    exports io.quorate.testkit.store;
     exports io.quorate.testkit.transport;
 
     opens io.quorate.testkit.client;
     opens io.quorate.testkit.engine;
     opens io.quorate.testkit.kv;
     opens io.quorate.testkit.storage;
+    opens io.quorate.testkit.store;
     opens io.quorate.testkit.transport;
 }

@@ -1,9 +1,9 @@
 package io.quorate.testkit.submit;
 
+import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.Bytes;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.StateMachine;
-import io.quorate.api.TypedStateMachine;
 import io.quorate.testkit.sim.SimRandom;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -43,7 +43,7 @@ final class Commands {
     static String showResult(StateMachine machine, Bytes result) {
         try {
             return StateFields.show(
-                    machine instanceof TypedStateMachine<?, ?> typed
+                    machine instanceof AbstractTypedStateMachine<?, ?> typed
                             ? typed.decodeResult(result)
                             : result);
         } catch (CommandFailedException e) {

@@ -3,6 +3,7 @@ package io.quorate.testkit.submit;
 import io.quorate.api.GroupContext;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.VersionedStateMachine;
 import io.quorate.testkit.skew.Skew;
 import java.io.ByteArrayInputStream;
@@ -47,6 +48,10 @@ final class SnapshotCheck<S extends StateMachine> implements AutoCloseable {
      * @return the result of {@code change}
      */
     <T> T around(S machine, StateMachine calls, Supplier<T> change) {
+        if (machine instanceof TransactionalStateMachine) {
+            // The store takes the snapshots, and has a kit of its own.
+            return change.get();
+        }
         StateFields before = subject.stateOf(machine);
         try (StateSnapshot snapshot = calls.prepareSnapshot()) {
             T result = change.get();

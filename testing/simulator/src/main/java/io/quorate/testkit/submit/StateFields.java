@@ -2,6 +2,7 @@ package io.quorate.testkit.submit;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.GroupContext;
+import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.TypedStateMachine;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -69,7 +70,9 @@ record StateFields(SortedMap<String, String> byName, int canonicalHash) {
                                 canonicalHash == other.canonicalHash
                                         ? Optional.empty()
                                         : Optional.of(
-                                                "writeCanonical writes other bytes for the same fields"));
+                                                byName.isEmpty()
+                                                        ? "the store has other data"
+                                                        : "writeCanonical writes other bytes for the same fields"));
     }
 
     private String shown(String name) {
@@ -98,7 +101,9 @@ record StateFields(SortedMap<String, String> byName, int canonicalHash) {
 
     private static void addFields(Object object, Map<String, String> byName, Set<Object> path) {
         for (Class<?> type = object.getClass();
-                !isOfJdk(type) && type != TypedStateMachine.class;
+                !isOfJdk(type)
+                        && type != TypedStateMachine.class
+                        && type != TransactionalStateMachine.class;
                 type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 int modifiers = field.getModifiers();

@@ -4,10 +4,13 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Providers;
 import io.quorate.api.StateMachine;
+import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.TypedStateMachine;
 import io.quorate.api.VersionedStateMachine;
+import io.quorate.api.support.OpenParts;
 import io.quorate.testkit.sim.SimRequest;
 import io.quorate.testkit.sim.SimulatedEngine;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +78,35 @@ public final class StateMachineCheck<S extends StateMachine> {
         return drawing(
                 machines,
                 commands.andThen(command -> checked(command, encoder.encodeCommand(command))));
+    }
+
+    /**
+     * A check of a state on disk. A crash takes the store back to an earlier commit, as if the
+     * later ones had not been synced. Replicas are compared by the store's canonical form, and by
+     * the fields of the state machine, which should have none.
+     *
+     * @param machines opens a state machine in a new, empty folder, which the check deletes. If the
+     *     group begins with data, such as a schema, it puts those there first
+     * @param commands draws a command, using only the given generator
+     */
+    public static <C, S extends TransactionalStateMachine<C, ?, ?>> StateMachineCheck<S> onDisk(
+            Opener<S> machines, Function<Random, ? extends C> commands) {
+        StoreFolders<S> folders = new StoreFolders<>(machines);
+        S encoder = folders.get();
+        OpenParts.closeAll(encoder, folders);
+        return drawing(
+                folders,
+                commands.andThen(command -> checked(command, encoder.encodeCommand(command))));
+    }
+
+    /**
+     * Opens a state machine on disk.
+     *
+     * @param <S> its class
+     */
+    @FunctionalInterface
+    public interface Opener<S> {
+        S open(Path folder) throws Exception;
     }
 
     /**

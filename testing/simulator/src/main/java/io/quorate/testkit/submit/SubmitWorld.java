@@ -6,6 +6,7 @@ import io.quorate.api.EngineLimits;
 import io.quorate.api.Membership;
 import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
+import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
@@ -157,9 +158,12 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
         return requests.results();
     }
 
-    /** Closes the application's state machines. */
+    /** Closes the application's state machines, and deletes the folders that they were given. */
     @Override
     public void close() {
         closers.forEach(Runnable::run);
+        if (subject.machines() instanceof StoreFolders<?> folders) {
+            OpenParts.closeAll(folders);
+        }
     }
 }
