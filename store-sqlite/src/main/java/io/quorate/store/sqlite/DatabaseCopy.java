@@ -1,0 +1,128 @@
+package io.quorate.store.sqlite;
+
+import io.quorate.api.FileSnapshot;
+import io.quorate.api.support.DurableFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.core.DB;
+
+/**
+ * A copy of the database in a temporary folder, which travels as a {@link FileSnapshot}. It has the
+ * same pages, so that row IDs and the order of rows stay.
+ */
+final class DatabaseCopy implements AutoCloseable {
+
+    private static final String NAME = "database.sqlite";
+    private static final int PAGES_PER_STEP = 4_096;
+    private static final int BUSY_PAUSE_MILLIS = 100;
+    private static final int BUSY_PAUSES_MAX = 100;
+
+    /** A copy must leave the database room for its commits. */
+    private static final long SPARE_BYTES = 16 << 20;
+
+    private final Path folder;
+
+    private DatabaseCopy(DatabaseFile file) {
+        this.folder = file.newCopyFolder();
+    }
+
+    /** The newest method of the driver that the store needs. */
+    static Method requireDriver() throws NoSuchMethodException {
+        return DB.class.getMethod(
+                "backup",
+                String.class,
+                String.class,
+                DB.ProgressObserver.class,
+                int.class,
+                int.class,
+                int.class);
+    }
+
+    Path path() {
+        return folder.resolve(NAME);
+    }
+
+    /** Writes the state that a connection's read transaction sees. */
+    static void write(DatabaseFile file, SQLiteConnection source, OutputStream out)
+            throws IOException, SQLException {
+        long bytes =
+                Sql.number(source, "PRAGMA page_count") * Sql.number(source, "PRAGMA page_size");
+        if (file.freeBytes() < bytes + SPARE_BYTES) {
+            throw file.failure(
+                    "cannot be copied",
+                    new IOException("No space left on device for " + bytes + " bytes"));
+        }
+        try (DatabaseCopy copy = new DatabaseCopy(file)) {
+            Files.createDirectory(copy.folder);
+            int code =
+                    source.getDatabase()
+                            .backup(
+                                    "main",
+                                    copy.path().toString(),
+                                    null,
+                                    BUSY_PAUSE_MILLIS,
+                                    BUSY_PAUSES_MAX,
+                                    PAGES_PER_STEP);
+            if (code != SQLiteErrorCode.SQLITE_OK.code) {
+                throw new SQLException(SQLiteErrorCode.getErrorCode(code).toString(), null, code);
+            }
+            long position = OwnTables.position(source);
+            copy.verify(file, position, true);
+            FileSnapshot.of(position, copy.folder, name -> false).writeTo(out);
+        }
+    }
+
+    /** Reads the result of {@link #write} into a durable file. */
+    static DatabaseCopy read(DatabaseFile file, long position, InputStream in)
+            throws IOException, SQLException {
+        DatabaseCopy copy = new DatabaseCopy(file);
+        try {
+            FileSnapshot.unpack(in, copy.folder);
+            if (!Files.exists(copy.path())) {
+                throw new IOException("the snapshot was not written by an SqliteStore");
+            }
+            copy.verify(file, position, false);
+            return copy;
+        } catch (IOException | SQLException | RuntimeException e) {
+            copy.close();
+            throw e;
+        }
+    }
+
+    /**
+     * @param readsAll for a new snapshot: a damaged database must not replace the last intact one
+     */
+    private void verify(DatabaseFile file, long position, boolean readsAll) throws SQLException {
+        try (Connection connection = file.connect(path())) {
+            long found = OwnTables.position(connection);
+            if (found != position) {
+                throw new SQLException(
+                        "the snapshot is at position " + found + ", not " + position);
+            }
+            Sql.run(connection, "PRAGMA ignore_check_constraints = true");
+            List<String> damage =
+                    readsAll ? Sql.texts(connection, "PRAGMA quick_check(1)") : List.of("ok");
+            if (!damage.equals(List.of("ok"))) {
+                throw new SQLException("it is damaged: " + damage);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            DurableFiles.deleteTree(folder);
+        } catch (IOException e) {
+            // The next start deletes it.
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.quorate.store.sqlite;
+
+import io.quorate.api.support.DirectoryLock;
+import io.quorate.api.support.DurableFiles;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteConnection;
+
+/** The files of a database, which one store has to itself. Thread-safe. */
+final class DatabaseFile implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger(SqliteStore.class.getName());
+
+    private static final int BUSY_MILLIS = 10_000;
+    private static final String COPY_PREFIX = "copy-";
+
+    private final Path path;
+    private final Path workFolder;
+    private final DirectoryLock lock;
+    private final SqliteStore.Setup setup;
+
+    private DatabaseFile(Path path, Path workFolder, DirectoryLock lock, SqliteStore.Setup setup) {
+        this.path = path;
+        this.workFolder = workFolder;
+        this.lock = lock;
+        this.setup = setup;
+    }
+
+    /** Locks the database, and deletes the copies that a crash has left. */
+    static DatabaseFile lock(Path given, SqliteStore.Setup setup) throws IOException {
+        if (Files.isDirectory(given)) {
+            throw new IOException(given + " is a folder; name the file of the database");
+        }
+        Path path = Files.exists(given) ? given.toRealPath() : given.toAbsolutePath();
+        Path workFolder = sibling(path, "-quorate");
+        DurableFiles.createDirectories(workFolder);
+        DirectoryLock lock = DirectoryLock.acquire(workFolder);
+        try (DirectoryStream<Path> left = Files.newDirectoryStream(workFolder, COPY_PREFIX + "*")) {
+            for (Path copy : left) {
+                DurableFiles.deleteTree(copy);
+            }
+        } catch (IOException e) {
+            lock.close();
+            throw e;
+        }
+        return new DatabaseFile(path, workFolder, lock, setup);
+    }
+
+    private static Path sibling(Path file, String suffix) {
+        return file.resolveSibling(file.getFileName() + suffix);
+    }
+
+    /** Opens a connection that commits each statement. */
+    SQLiteConnection connect() throws SQLException {
+        return connect(path);
+    }
+
+    /** As {@link #connect()}, for a copy of the database. */
+    SQLiteConnection connect(Path file) throws SQLException {
+        SQLiteConfig config = new SQLiteConfig();
+        config.setBusyTimeout(BUSY_MILLIS);
+        config.enforceForeignKeys(true);
+        config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
+        // As a URI, so that the driver takes no part of the name for an option.
+        SQLiteConnection connection =
+                (SQLiteConnection)
+                        config.createConnection("jdbc:sqlite:" + file.toUri().toASCIIString());
+        try {
+            setup.prepare(connection);
+            return connection;
+        } catch (SQLException | RuntimeException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    /** The name of a folder that does not exist yet, on the database's file system. */
+    Path newCopyFolder() {
+        return workFolder.resolve(COPY_PREFIX + UUID.randomUUID());
+    }
+
+    long freeBytes() throws IOException {
+        return Files.getFileStore(workFolder).getUsableSpace();
+    }
+
+    /**
+     * Makes all commits durable. SQLite itself syncs its write-ahead log only for a checkpoint.
+     *
+     * @return the failure of the sync, which must not be retried
+     * @throws IOException if nothing was tried
+     */
+    Optional<IOException> syncLog() throws IOException {
+        // Closing a file drops the process's locks on it, but SQLite has none on this one.
+        try (RandomAccessFile log = new RandomAccessFile(sibling(path, "-wal").toFile(), "rw")) {
+            try {
+                log.getFD().sync();
+                DurableFiles.syncDirectory(Objects.requireNonNull(path.getParent()));
+                return Optional.empty();
+            } catch (IOException e) {
+                return Optional.of(e);
+            }
+        }
+    }
+
+    /**
+     * Leaves all data in the one file, so that no log is applied to its successor. This fails while
+     * any other connection is open, also in another process.
+     */
+    void leaveWalMode() throws SQLException {
+        try (Connection connection = connect()) {
+            Sql.setJournalMode(connection, "delete");
+        }
+    }
+
+    /** Keeps the present file under another name: no replica has its data. */
+    void setAside() throws IOException {
+        Path kept = sibling(path, ".replaced");
+        for (int number = 2; Files.exists(kept); number++) {
+            kept = sibling(path, ".replaced-" + number);
+        }
+        try {
+            Files.createLink(kept, path);
+        } catch (UnsupportedOperationException | FileSystemException e) {
+            Files.copy(path, kept);
+        }
+        DurableFiles.syncDirectory(Objects.requireNonNull(path.getParent()));
+        LOG.log(
+                System.Logger.Level.WARNING,
+                path
+                        + " is replaced by a snapshot of its group. Its former contents are in "
+                        + kept
+                        + ", which you can delete");
+    }
+
+    /** Replaces the file atomically, after {@link #leaveWalMode}. */
+    void replaceWith(Path copy) throws IOException {
+        if (Files.getFileAttributeView(path, PosixFileAttributeView.class) != null) {
+            Files.setPosixFilePermissions(copy, Files.getPosixFilePermissions(path));
+        }
+        DurableFiles.move(copy, path);
+    }
+
+    /**
+     * @param what a phrase that follows the name of the database
+     */
+    IOException failure(String what, Throwable cause) {
+        return new IOException(
+                "the database " + path + " " + what + ": " + cause.getMessage(), cause);
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+}

@@ -1,0 +1,223 @@
+package io.quorate.store.sqlite;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+
+/**
+ * A connection as one command or query gets it. It notices a failure of the database where it
+ * happens, whatever the application then does with the exception. It also closes all statements at
+ * the end, so that none affects the next command. Thread-safe.
+ */
+final class GuardedConnection implements AutoCloseable {
+
+    /** The codes that depend on the statement and the data alone. */
+    private static final Set<Integer> REJECTIONS =
+            Stream.of(
+                            SQLiteErrorCode.SQLITE_CONSTRAINT,
+                            SQLiteErrorCode.SQLITE_ERROR,
+                            SQLiteErrorCode.SQLITE_MISMATCH,
+                            SQLiteErrorCode.SQLITE_RANGE,
+                            SQLiteErrorCode.SQLITE_TOOBIG,
+                            // Without a shared cache, only the command's own cursors cause it.
+                            SQLiteErrorCode.SQLITE_LOCKED)
+                    .map(known -> known.code)
+                    .collect(Collectors.toUnmodifiableSet());
+
+    /** The driver's failures without a code. Its other such exceptions are about wrong calls. */
+    private static final Set<String> DRIVER_FAILURES =
+            Set.of("out of memory", "the database has been closed", "database connection closed");
+
+    private static final Set<String> TAKING_SQL =
+            Set.of(
+                    "prepareStatement",
+                    "prepareCall",
+                    "execute",
+                    "executeQuery",
+                    "executeUpdate",
+                    "executeLargeUpdate",
+                    "addBatch");
+
+    private static final List<Class<?>> GUARDED =
+            List.of(
+                    PreparedStatement.class,
+                    Statement.class,
+                    ResultSet.class,
+                    DatabaseMetaData.class);
+
+    private final Connection connection;
+    private final Set<AutoCloseable> open = Collections.newSetFromMap(new IdentityHashMap<>(4));
+    private boolean isOver;
+    private boolean mayHaveDeferredKey;
+    private @Nullable Throwable failure;
+    private @Nullable String rejection;
+
+    GuardedConnection(Connection real) {
+        this.connection = guard(Connection.class, real);
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    /** Whether every replica throws this alike. An unknown code is a failure. */
+    static boolean isRejection(SQLException thrown) {
+        return thrown instanceof SQLiteException || thrown.getErrorCode() != 0
+                ? REJECTIONS.contains(thrown.getErrorCode() & 0xFF)
+                : !DRIVER_FAILURES.contains(
+                        String.valueOf(thrown.getMessage()).toLowerCase(Locale.ROOT));
+    }
+
+    /** Notes a failure of this machine, and refuses all further calls. */
+    synchronized void fail(Throwable cause) {
+        failure = failure == null ? cause : failure;
+    }
+
+    /** Notes why the command must be undone, and refuses all further calls. */
+    synchronized void reject(String reason) {
+        rejection = rejection == null ? reason : rejection;
+    }
+
+    synchronized boolean mayHaveDeferredKey() {
+        return mayHaveDeferredKey;
+    }
+
+    /**
+     * Closes this, and returns why the command must be undone, if it must.
+     *
+     * @throws SQLException if the database has failed
+     */
+    synchronized Optional<SQLException> finish() throws SQLException {
+        close();
+        if (failure != null) {
+            throw failure instanceof SQLException known ? known : new SQLException(failure);
+        }
+        return Optional.ofNullable(rejection).map(SQLException::new);
+    }
+
+    /** Closes the statements, but not the real connection. */
+    @Override
+    public synchronized void close() {
+        isOver = true;
+        for (AutoCloseable each : open) {
+            try {
+                each.close();
+            } catch (Exception e) {
+                classify(e);
+            }
+        }
+        open.clear();
+    }
+
+    private void classify(Throwable thrown) {
+        if (thrown instanceof Error || (thrown instanceof SQLException sql && !isRejection(sql))) {
+            fail(thrown);
+        }
+    }
+
+    private <T> T guard(Class<T> type, Object real) {
+        return type.cast(
+                Proxy.newProxyInstance(
+                        GuardedConnection.class.getClassLoader(),
+                        new Class<?>[] {type},
+                        (proxy, method, arguments) ->
+                                invoke(
+                                        proxy,
+                                        real,
+                                        method,
+                                        arguments == null ? new Object[0] : arguments)));
+    }
+
+    // The identity of a proxy matters, not its contents.
+    @SuppressWarnings("ReferenceEquality")
+    private synchronized @Nullable Object invoke(
+            Object proxy, Object real, Method method, Object[] arguments) throws Throwable {
+        return switch (method.getName()) {
+            case "equals" -> proxy == arguments[0];
+            case "hashCode" -> System.identityHashCode(proxy);
+            case "toString" -> real.toString();
+            case "isClosed" -> isOver || Boolean.TRUE.equals(call(real, method, arguments));
+            case "close" -> open.remove(real) ? call(real, method, arguments) : null;
+            case "getConnection" -> connection;
+            case "isWrapperFor" -> ((Class<?>) arguments[0]).isInstance(proxy);
+            case "unwrap" -> unwrap(proxy, (Class<?>) arguments[0]);
+            default -> {
+                requireAllowed(real, method.getName(), arguments);
+                yield guarded(method.getReturnType(), call(real, method, arguments));
+            }
+        };
+    }
+
+    private static Object unwrap(Object proxy, Class<?> wanted) throws SQLException {
+        if (!wanted.isInstance(proxy)) {
+            throw new SQLException(
+                    "the driver's own objects are available only in SqliteStore.Setup");
+        }
+        return proxy;
+    }
+
+    private void requireAllowed(Object real, String method, Object[] arguments)
+            throws SQLException {
+        if (isOver) {
+            throw new SQLException(
+                    "a connection and its statements end with their command or query");
+        }
+        if (failure != null || rejection != null) {
+            throw new SQLException(
+                    failure == null ? rejection : "the database has failed", failure);
+        }
+        if (real instanceof Connection && endsTransaction(method, arguments)) {
+            throw new SQLException(method + SqlRules.IS_ONE_TRANSACTION);
+        }
+        if (arguments.length > 0
+                && arguments[0] instanceof String sql
+                && TAKING_SQL.contains(method)) {
+            mayHaveDeferredKey |= SqlRules.check(sql).contains("deferred");
+        }
+    }
+
+    private static boolean endsTransaction(String method, Object[] arguments) {
+        return switch (method) {
+            case "commit", "abort" -> true;
+            case "rollback" -> arguments.length == 0;
+            case "setAutoCommit" -> arguments[0].equals(true);
+            default -> false;
+        };
+    }
+
+    private @Nullable Object call(Object real, Method method, Object[] arguments) throws Throwable {
+        try {
+            return method.invoke(real, arguments);
+        } catch (InvocationTargetException e) {
+            classify(e.getTargetException());
+            throw e.getTargetException();
+        }
+    }
+
+    private @Nullable Object guarded(Class<?> type, @Nullable Object result) {
+        if (result == null || !GUARDED.contains(type)) {
+            return result;
+        }
+        if (result instanceof AutoCloseable closeable) {
+            open.add(closeable);
+        }
+        return guard(type, result);
+    }
+}

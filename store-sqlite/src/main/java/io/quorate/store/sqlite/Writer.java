@@ -1,0 +1,160 @@
+package io.quorate.store.sqlite;
+
+import io.quorate.api.Bytes;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteCommitListener;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+
+/**
+ * The connection on which commands run. A batch is a transaction, and a command a savepoint within
+ * it. An {@link SQLException} that a method throws is a failure of the database. For one thread.
+ */
+final class Writer implements AutoCloseable {
+
+    private static final long LOG_BYTES_KEPT = 64 << 20;
+
+    private final SQLiteConnection connection;
+    private final DeterministicFunctions functions;
+    private final DeferredKeys deferredKeys;
+    private final PreparedStatement savepoint;
+    private final PreparedStatement release;
+    private @Nullable OwnTables tables;
+    private @Nullable GuardedConnection command;
+    private long position;
+
+    /** Whether SQLite has rolled the transaction back, as for {@code ON CONFLICT ROLLBACK}. */
+    private boolean isBatchLost;
+
+    private Writer(SQLiteConnection connection) throws SQLException {
+        this.connection = connection;
+        Sql.setJournalMode(connection, "wal");
+        Sql.texts(connection, "PRAGMA journal_size_limit = " + LOG_BYTES_KEPT);
+        this.position = OwnTables.position(connection);
+        this.deferredKeys = new DeferredKeys(connection);
+        this.savepoint = connection.prepareStatement("SAVEPOINT quorate_command");
+        this.release = connection.prepareStatement("RELEASE quorate_command");
+        connection.setAutoCommit(false);
+        connection.addCommitListener(new RollbackListener());
+        connection.addUpdateListener((type, database, table, rowId) -> onRow(table, rowId));
+        this.functions = new DeterministicFunctions(connection, e -> command().fail(e));
+    }
+
+    static Writer open(DatabaseFile file) throws SQLException {
+        SQLiteConnection connection = file.connect();
+        try {
+            return new Writer(connection);
+        } catch (SQLException | RuntimeException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    long position() {
+        return position;
+    }
+
+    /** Whether the application has any table. */
+    boolean hasTables() throws SQLException {
+        return !CanonicalForm.tables(connection).isEmpty();
+    }
+
+    private OwnTables tables() throws SQLException {
+        if (tables == null) {
+            tables = new OwnTables(connection);
+        }
+        return tables;
+    }
+
+    private GuardedConnection command() {
+        return Objects.requireNonNull(command, "no command is running");
+    }
+
+    Connection beginCommand(InstantSource time) throws SQLException {
+        // So the command learns nothing of the one before, which a restart would forget.
+        tables().setPosition(position);
+        Sql.run(savepoint);
+        functions.setTime(time);
+        command = new GuardedConnection(connection);
+        return command.connection();
+    }
+
+    /** Keeps the command's changes, unless the result says why it must be undone. */
+    Optional<SQLException> endCommand() throws SQLException {
+        GuardedConnection ended = command();
+        Optional<SQLException> rejection = ended.finish();
+        if (rejection.isEmpty() && deferredKeys.areViolated(ended.mayHaveDeferredKey())) {
+            rejection =
+                    Optional.of(
+                            new SQLiteException(
+                                    "[SQLITE_CONSTRAINT_FOREIGNKEY] a deferred FOREIGN KEY constraint fails at the end of the command",
+                                    SQLiteErrorCode.SQLITE_CONSTRAINT_FOREIGNKEY));
+        }
+        if (rejection.isEmpty()) {
+            Sql.run(release);
+            command = null;
+        }
+        return rejection;
+    }
+
+    /** Returns whether the rest of the batch is left. */
+    boolean undoCommand() throws SQLException {
+        command().finish();
+        command = null;
+        boolean isLeft = !isBatchLost;
+        Sql.run(
+                connection,
+                isLeft ? "ROLLBACK TO quorate_command; RELEASE quorate_command" : "BEGIN");
+        isBatchLost = false;
+        return isLeft;
+    }
+
+    void commit(long next, Map<Bytes, Optional<Bytes>> sessionRows) throws SQLException {
+        tables().write(sessionRows);
+        tables().setPosition(next);
+        connection.commit();
+        position = next;
+    }
+
+    /** After the largest row ID, SQLite picks further ones by chance, or reports a full disk. */
+    private void onRow(String table, long rowId) {
+        if (rowId == Long.MAX_VALUE && command != null) {
+            command.reject(
+                    "the row ID "
+                            + rowId
+                            + " in "
+                            + table
+                            + " would make later ones differ between replicas");
+        }
+    }
+
+    private final class RollbackListener implements SQLiteCommitListener {
+
+        @Override
+        public void onCommit() {}
+
+        /** Any further statement of the command would be committed at once. */
+        @Override
+        public void onRollback() {
+            if (command != null) {
+                isBatchLost = true;
+                command.reject("a statement has rolled the command back");
+            }
+        }
+    }
+
+    @Override
+    public void close() throws SQLException {
+        try (connection) {
+            functions.close();
+        }
+    }
+}

@@ -1,0 +1,17 @@
+/**
+ * Replicates an application's SQLite database. Begin at {@link SqliteStore}.
+ *
+ * <ul>
+ *   <li>Commands run on the one {@code Writer}. {@code DeterministicFunctions} replaces the clock
+ *       and refuses chance, and {@code DeferredKeys} checks foreign keys after each command.
+ *   <li>Commands and queries get a {@code GuardedConnection}, which tells rejections from failures,
+ *       and lets only the statements of {@code SqlRules} pass.
+ *   <li>Queries, a {@code DatabaseCopy} and the {@code CanonicalForm} use the {@code Readers}.
+ *   <li>{@code DatabaseFile} has the files, and {@code OwnTables} the position and the session
+ *       rows.
+ * </ul>
+ */
+@NullMarked
+package io.quorate.store.sqlite;
+
+import org.jspecify.annotations.NullMarked;
