@@ -59,6 +59,16 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>store-rocksdb</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>store-sqlite</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>consensus-admin</artifactId>
       <scope>test</scope>
     </dependency>

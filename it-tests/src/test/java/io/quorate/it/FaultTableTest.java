@@ -17,7 +17,9 @@ import io.quorate.it.FaultyCode.Fault;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -66,6 +68,9 @@ class FaultTableTest {
     private static final Map<String, List<Trial>> PLACES =
             Map.ofEntries(
                     place("`execute` of a `TypedStateMachine`", test -> test.submit("execute")),
+                    place(
+                            "`execute` of a `TransactionalStateMachine`",
+                            FaultTableTest::submitToDatabase),
                     place("`onGroupTimer`", FaultTableTest::timer),
                     place(
                             "`apply`, `execute` or `commit` of another state machine",
@@ -186,6 +191,20 @@ class FaultTableTest {
         Replica replica = start(new FaultyCode.Store(fault));
         fault.arm(site);
         return effectOn(replica.submit(COMMAND), replica);
+    }
+
+    private String submitToDatabase() throws IOException {
+        try (DiskLetters.InSqlite state =
+                        new DiskLetters.InSqlite(Files.createTempDirectory(folder, "database")) {
+                            @Override
+                            protected String execute(Connection db, String letter) {
+                                return letter + fault.at("execute");
+                            }
+                        };
+                Replica replica = start(state)) {
+            fault.arm("execute");
+            return effectOn(replica.typed(state).submit("a"), replica);
+        }
     }
 
     private String timer() {

@@ -10,6 +10,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
+import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.support.OpenParts;
 import io.quorate.it.RecordedApplication.Notes;
@@ -65,6 +66,7 @@ final class HostApplication {
             case "admin" -> administer();
             case "metrics" -> measure();
             case "s3" -> backUp();
+            case "sqlite" -> store();
             case "grpc-client" -> call("grpc");
             case "thrift-client" -> call("thrift");
             default -> throw new IllegalArgumentException(name);
@@ -90,6 +92,26 @@ final class HostApplication {
                         .start());
         String note = "long enough to be compressed".repeat(1_000);
         expect(first.typed(notes).submit(note).toCompletableFuture().join(), note);
+    }
+
+    private void store() throws IOException {
+        DiskLetters.InSqlite letters =
+                parts.add(new DiskLetters.InSqlite(folder.resolve("database")));
+        Replica replica =
+                parts.add(
+                        builder(1, Member.voters(freeAddress()), letters)
+                                .engine("raft")
+                                .transport("inmemory")
+                                .start());
+        expect(replica.typed(letters).submit("stored").toCompletableFuture().join(), "stored");
+        expect(
+                "at "
+                        + replica.admin()
+                                .snapshot()
+                                .thenApply(position -> position > 1)
+                                .toCompletableFuture()
+                                .join(),
+                "true");
     }
 
     private void administer() throws IOException {
@@ -157,8 +179,8 @@ final class HostApplication {
                 .transport("inmemory");
     }
 
-    private ReplicaBuilder builder(int id, List<Member> members, Notes notes) {
-        return Replica.builder(NodeId.of(id), members, folder.resolve("node-" + id), notes)
+    private ReplicaBuilder builder(int id, List<Member> members, StateMachine state) {
+        return Replica.builder(NodeId.of(id), members, folder.resolve("node-" + id), state)
                 .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE));
     }
 

@@ -28,6 +28,7 @@ final class HostClassPaths {
                     "backup-s3",
                     "kv-grpc",
                     "kv-thrift",
+                    "store-sqlite",
                     "process");
 
     /** For each library, the artifacts whose version an application sets. */
@@ -43,6 +44,7 @@ final class HostClassPaths {
                     Map.entry("SLF4J", "org.slf4j:slf4j-api:%1$s org.slf4j:slf4j-simple:%1$s"),
                     Map.entry("Micrometer", "io.micrometer:micrometer-core:%s"),
                     Map.entry("AWS SDK", "software.amazon.awssdk:bom:%s"),
+                    Map.entry("sqlite-jdbc", "org.xerial:sqlite-jdbc:%s"),
                     Map.entry("Jagged", "com.exceptionfactory.jagged:jagged-bom:%s"));
 
     private HostClassPaths() {}

@@ -43,14 +43,24 @@ class LibraryVersionsIT {
     /** Versions shortly before the lowest ones. */
     private static final Map<String, String> OLDER =
             Map.of(
-                    "Protobuf", "4.33.6",
-                    "gRPC", "1.67.1",
-                    "Netty", "4.1.51",
-                    "Guava", "19.0",
-                    "Thrift", "0.13.0",
-                    "zstd-jni", "1.3.8-1",
-                    "Micrometer", "1.0.6",
-                    "AWS SDK", "2.31.31");
+                    "Protobuf",
+                    "4.33.6",
+                    "gRPC",
+                    "1.67.1",
+                    "Netty",
+                    "4.1.51",
+                    "Guava",
+                    "19.0",
+                    "Thrift",
+                    "0.13.0",
+                    "zstd-jni",
+                    "1.3.8-1",
+                    "Micrometer",
+                    "1.0.6",
+                    "sqlite-jdbc",
+                    "3.36.0.3",
+                    "AWS SDK",
+                    "2.31.31");
 
     private static final String SERVER =
             """
@@ -142,7 +152,7 @@ class LibraryVersionsIT {
 
     @Test
     void replicasRunOnTheLowestVersions() throws Exception {
-        assertWorks("lowest", "grpc", "thrift", "admin", "metrics");
+        assertWorks("lowest", "grpc", "thrift", "admin", "metrics", "sqlite");
     }
 
     @Test
@@ -193,6 +203,7 @@ class LibraryVersionsIT {
                         "thrift",
                         "admin",
                         "metrics",
+                        "sqlite",
                         "s3",
                         "grpc-client",
                         "thrift-client");
@@ -201,6 +212,7 @@ class LibraryVersionsIT {
         assertNames(said, "thrift", "Thrift", "zstd-jni");
         assertNames(said, "admin", "gRPC", "Netty", "Guava");
         assertNames(said, "metrics", "Micrometer");
+        assertNames(said, "sqlite", "sqlite-jdbc");
         assertNames(said, "s3", "AWS SDK");
         assertNames(said, "grpc-client", GRPC_FOR_CLIENTS, "Netty", "Guava");
         assertNames(said, "thrift-client", "Thrift");

@@ -34,6 +34,7 @@ class OutsideIT {
                     "program",
                     "seats",
                     "shards",
+                    "signups",
                     "store",
                     "transport");
 

@@ -1,12 +1,16 @@
 package io.quorate.it;
 
+import static io.quorate.it.NodeCluster.join;
 import static io.quorate.it.Polling.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
+import io.quorate.api.StateComparison;
 import io.quorate.process.UnusedPorts;
 import io.quorate.testing.Checkout;
 import java.io.BufferedReader;
@@ -14,6 +18,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -206,6 +211,79 @@ class UpgradeIT {
                     .isEqualTo("2");
             assertThat(second.admin().digest().toCompletableFuture().join().isEqual()).isTrue();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft", "paxos"})
+    void aGroupThatBeganWithDataGivesThemToANewMember(String engine) throws Exception {
+        String[] two = argumentsOfTwo(engine, "thrift");
+        String[] one = Arrays.copyOf(two, two.length - 1);
+        DiskLetters.PLAIN.create(LettersProcess.databaseOf(1, one), "old");
+        assertThat(OutsideProjects.run(directory, "a\n", releasedLetters("1", one)))
+                .contains("text olda");
+
+        PlainLetters added = new PlainLetters(LettersProcess.databaseOf(2, two));
+        try (Replica first =
+                        NotesProcess.start(
+                                1, new PlainLetters(LettersProcess.databaseOf(1, one)), one);
+                Replica second = NotesProcess.start(2, added, two)) {
+            join(first.admin().add(Member.voter(NodeId.of(2), two[two.length - 1])));
+
+            assertThat(join(second.read(added::text))).isEqualTo("olda");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft", "paxos"})
+    void aDatabaseGetsItsMarkOnceAllAreUpgradedAndMayStillGoBack(String engine) throws Exception {
+        String[] two = argumentsOfTwo(engine, "thrift");
+        OutsideProjects.run(directory, "a\n", releasedLetters("12", two));
+        Bytes markKey = Bytes.utf8("g");
+        PlainLetters letters = new PlainLetters(LettersProcess.databaseOf(2, two));
+        try (Replica second = NotesProcess.start(2, letters, two)) {
+            assertThat(compareWithReleased(second, two).isEqual()).isTrue();
+            assertThat(letters.sessionRows()).doesNotContainKey(markKey);
+
+            PlainLetters upgraded = new PlainLetters(LettersProcess.databaseOf(1, two));
+            try (Replica first = NotesProcess.start(1, upgraded, two)) {
+                await(
+                        "the marks",
+                        () ->
+                                !join(first.submit(Bytes.utf8("c"))).isEmpty()
+                                        && letters.sessionRows().containsKey(markKey)
+                                        && upgraded.sessionRows().containsKey(markKey));
+                assertThat(join(first.admin().digest()).isEqual()).isTrue();
+            }
+
+            assertThat(compareWithReleased(second, two).members())
+                    .extracting(StateComparison.Result::verdict)
+                    .containsOnly(StateComparison.Verdict.NOT_COMPARED);
+        }
+    }
+
+    /** Runs replica 1 with the jars of 0.5.0 for a command and a digest. */
+    private StateComparison compareWithReleased(Replica second, String... arguments)
+            throws Exception {
+        Process old =
+                new ProcessBuilder(releasedLetters("1", arguments))
+                        .redirectError(directory.resolve("old.log").toFile())
+                        .start();
+        try (BufferedReader results = old.inputReader(UTF_8);
+                Writer commands = old.outputWriter(UTF_8)) {
+            commands.append("b\n").flush();
+            assertThat(results.lines().filter(line -> line.startsWith("text")).findFirst())
+                    .isPresent();
+            join(second.submit(Bytes.utf8("b")));
+            return join(second.admin().digest());
+        } finally {
+            old.destroyForcibly().waitFor();
+        }
+    }
+
+    private static List<String> releasedLetters(String ids, String... arguments) throws Exception {
+        List<String> command = commandOf(Release.of("0.5.0"), LettersProcess.class, ids);
+        command.addAll(List.of(arguments));
+        return command;
     }
 
     private String[] argumentsOfTwo(String engine, String transport) throws IOException {

@@ -1,0 +1,301 @@
+package io.quorate.it;
+
+import static io.quorate.it.NodeCluster.join;
+import static io.quorate.it.Polling.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.ProposalResult;
+import io.quorate.api.Replica;
+import io.quorate.api.StateMachine;
+import io.quorate.api.StateSnapshot;
+import io.quorate.api.support.DurableFiles;
+import io.quorate.runtime.restore.Backups;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A group begins with data that no command has brought. */
+@Tag("slow")
+@Timeout(180)
+class ExistingDataTest {
+
+    private static final NodeId THREE = NodeId.of(3);
+
+    @TempDir private Path folder;
+
+    private DiskGroup founded(DiskLetters kind, String engine, boolean isOnNodes) throws Exception {
+        DiskGroup group = new DiskGroup(folder, engine, isOnNodes, kind::open);
+        kind.create(group.database(1), "old");
+        group.start(1, group.members.subList(0, 1));
+        assertThat(group.submit(1, "a")).isEqualTo("olda");
+        return group;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SQLITE, raft, false",
+        "SQLITE, paxos, true",
+        "ROCKSDB, paxos, false",
+        "ROCKSDB, raft, true",
+        "PLAIN, raft, false",
+        "PLAIN, paxos, false",
+        "PLAIN, raft, true"
+    })
+    void everyNewMemberGetsTheData(DiskLetters kind, String engine, boolean isOnNodes)
+            throws Exception {
+        try (DiskGroup group = founded(kind, engine, isOnNodes)) {
+            kind.create(group.database(3), "other");
+
+            group.add(2);
+            group.add(3);
+
+            assertThat(group.submit(3, "b")).isEqualTo("oldab");
+            assertThat(group.texts()).containsExactly("oldab", "oldab", "oldab");
+            assertThat(join(group.replica(1).admin().digest()).isEqual()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SQLITE, raft", "ROCKSDB, paxos", "PLAIN, paxos"})
+    void aLearnerAmongTheFoundersGetsTheData(DiskLetters kind, String engine) throws Exception {
+        try (DiskGroup group = new DiskGroup(folder, engine, false, kind::open)) {
+            Member second = group.members.get(1);
+            List<Member> founders =
+                    List.of(
+                            group.members.get(0),
+                            new Member(second.id(), second.address(), "", Member.Role.LEARNER));
+            kind.create(group.database(1), "old");
+            group.start(2, founders);
+            group.start(1, founders);
+
+            group.submit(1, "a");
+
+            assertThat(group.texts()).containsExactly("olda", "olda");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SQLITE, raft", "ROCKSDB, paxos", "PLAIN, paxos"})
+    void aFounderThatComesBackEmptyGetsTheData(DiskLetters kind, String engine) throws Exception {
+        try (DiskGroup group = new DiskGroup(folder, engine, false, kind::open)) {
+            for (int id = 1; id <= 3; id++) {
+                kind.create(group.database(id), "old");
+            }
+            group.start(1, 2, 3);
+            group.submit(3, "a");
+            join(group.replica(1).admin().remove(THREE));
+            group.stop(3);
+            DurableFiles.deleteTree(group.log(3));
+            DurableFiles.deleteTree(group.database(3));
+            Member again = group.members.get(2);
+            join(
+                    group.replica(1)
+                            .admin()
+                            .add(new Member(THREE, again.address(), "", Member.Role.LEARNER)));
+
+            group.start(3);
+
+            assertThat(group.texts()).containsExactly("olda", "olda", "olda");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SQLITE, raft, false",
+        "SQLITE, paxos, true",
+        "ROCKSDB, paxos, false",
+        "ROCKSDB, raft, true",
+        "PLAIN, raft, false",
+        "PLAIN, paxos, false",
+        "PLAIN, raft, true"
+    })
+    void theOnlyVoterRebuildsItsDatabaseOnceACommandHasSucceeded(
+            DiskLetters kind, String engine, boolean isOnNodes) throws Exception {
+        try (DiskGroup group = founded(kind, engine, isOnNodes)) {
+            group.stop(1);
+            DurableFiles.deleteTree(group.database(1));
+
+            group.start(1, group.members.subList(0, 1));
+
+            assertThat(group.textAt(1)).isEqualTo("olda");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void noCommandIsAppliedBeforeTheFirstSnapshotIsStored(String engine) throws Exception {
+        CompletableFuture<Boolean> isWriting = new CompletableFuture<>();
+        CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
+        DiskGroup.Opener slow =
+                database ->
+                        new PlainLetters(database) {
+                            @Override
+                            public synchronized StateSnapshot prepareSnapshot() {
+                                return new HeldSnapshot(
+                                        super.prepareSnapshot(),
+                                        () -> isWriting.complete(true) && mayEnd.join());
+                            }
+                        };
+        try (DiskGroup group = new DiskGroup(folder, engine, false, slow)) {
+            try {
+                group.start(1, group.members.subList(0, 1));
+                Replica replica = group.replica(1);
+                isWriting.join();
+                CompletionStage<ProposalResult> proposed = replica.propose(Bytes.utf8("a"));
+                await(() -> replica.engine().status().decided() > 1);
+                assertThat(proposed.toCompletableFuture()).failsWithin(Duration.ofMillis(300));
+
+                mayEnd.complete(true);
+
+                assertThat(join(proposed)).isInstanceOf(ProposalResult.Decided.class);
+            } finally {
+                mayEnd.complete(true);
+            }
+        }
+    }
+
+    private record HeldSnapshot(StateSnapshot snapshot, BooleanSupplier hold)
+            implements StateSnapshot {
+        @Override
+        public long position() {
+            return snapshot.position();
+        }
+
+        @Override
+        public void writeTo(OutputStream out) throws IOException {
+            if (hold.getAsBoolean()) {
+                snapshot.writeTo(out);
+            }
+        }
+
+        @Override
+        public void close() {
+            snapshot.close();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SQLITE, raft, false",
+        "SQLITE, paxos, true",
+        "ROCKSDB, paxos, false",
+        "ROCKSDB, raft, true",
+        "PLAIN, raft, false",
+        "PLAIN, paxos, false",
+        "PLAIN, raft, true"
+    })
+    void emptyFoundersDoNotOutvoteTheOneWithData(DiskLetters kind, String engine, boolean isOnNodes)
+            throws Exception {
+        try (DiskGroup group = new DiskGroup(folder, engine, isOnNodes, kind::open)) {
+            kind.create(group.database(1), "old");
+            group.start(1, 2, 3);
+
+            assertThatThrownBy(() -> group.submit(2, "a"))
+                    .hasMessageContainingAll("founders have different data", "node 1 has");
+            await(() -> !group.replica(1).concerns().isEmpty());
+            assertThat(group.replica(1).concerns().get(0).message())
+                    .contains("node 2 has", "node 3 has");
+
+            group.stop(2, 3);
+            for (int id = 2; id <= 3; id++) {
+                DurableFiles.deleteTree(group.database(id));
+                kind.create(group.database(id), "old");
+            }
+            group.start(2, 3);
+            await(() -> group.replica(1).writeProblem().isEmpty());
+            group.submit(1, "b");
+            assertThat(group.texts()).containsExactly("oldb", "oldb", "oldb");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SQLITE, raft", "ROCKSDB, paxos", "PLAIN, paxos"})
+    void aLateFounderWithOtherDataStopsUntilItIsReplaced(DiskLetters kind, String engine)
+            throws Exception {
+        try (DiskGroup group = new DiskGroup(folder, engine, false, kind::open)) {
+            kind.create(group.database(1), "old");
+            kind.create(group.database(2), "old");
+            kind.create(group.database(3), "other");
+            group.start(1, 2);
+            group.submit(1, "a");
+
+            group.start(3);
+
+            await(() -> group.replica(3).failure().isPresent());
+            assertThat(group.replica(3).failure().orElseThrow().message())
+                    .contains("node 3 has", "node 1 has", "replace this replica");
+            group.stop(3);
+            try (StateMachine untouched = kind.open(group.database(3))) {
+                assertThat(untouched.lastApplied()).isZero();
+                assertThat(DiskLetters.textOf(untouched)).isEqualTo("other");
+            }
+            DurableFiles.deleteTree(group.log(3));
+            join(group.replica(1).admin().demote(THREE));
+            group.start(3);
+            assertThat(group.textAt(3)).isEqualTo("olda");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SQLITE, raft", "ROCKSDB, paxos", "PLAIN, paxos"})
+    void backupsAndSalvagesHaveTheData(DiskLetters kind, String engine) throws Exception {
+        Path backup = folder.resolve("backup");
+        Path salvage = folder.resolve("salvage");
+        try (DiskGroup group = founded(kind, engine, false)) {
+            long position = join(group.replica(1).admin().backup(backup));
+            group.submit(1, "b");
+            group.stop(1);
+            Backups.salvage(salvage, group.log(1));
+
+            // The log still begins at position 1, but an empty state is not the one before that.
+            assertThatThrownBy(
+                            () ->
+                                    Backups.salvageAt(
+                                            folder.resolve("early"), position - 1, group.log(1)))
+                    .hasMessageContaining("is not in these files");
+        }
+        for (Map.Entry<Path, String> saved : Map.of(backup, "olda", salvage, "oldab").entrySet()) {
+            try (DiskGroup group =
+                    new DiskGroup(Path.of(saved.getKey() + "-group"), engine, false, kind::open)) {
+                Backups.restore(saved.getKey(), group.log(1), group.log(2), group.log(3));
+                group.start(1, 2, 3);
+                assertThat(group.texts()).containsOnly(saved.getValue());
+                group.stop(1, 2, 3);
+                group.start(1, 2, 3);
+                assertThat(group.submit(2, "c")).isEqualTo(saved.getValue() + "c");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SQLITE, raft", "ROCKSDB, paxos", "PLAIN, paxos"})
+    void aMemberThatIsAddedAfterAChangeOfEngineGetsTheData(DiskLetters kind, String engine)
+            throws Exception {
+        try (DiskGroup group = founded(kind, engine, false)) {
+            join(
+                    group.replica(1)
+                            .admin()
+                            .changeEngine(engine.equals("raft") ? "paxos" : "raft", Map.of()));
+
+            group.add(2);
+
+            assertThat(group.textAt(2)).isEqualTo("olda");
+        }
+    }
+}
