@@ -30,9 +30,8 @@
       <artifactId>consensus-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.rocksdb</groupId>
-      <artifactId>rocksdbjni</artifactId>
-      <version>11.8.1</version>
+      <groupId>io.quorate</groupId>
+      <artifactId>store-rocksdb</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
