@@ -23,7 +23,12 @@ final class DatabaseFile implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(SqliteStore.class.getName());
 
     private static final int BUSY_MILLIS = 10_000;
-    private static final String COPY_PREFIX = "copy-";
+    private static final int CACHE_KIB = 8 << 10;
+
+/** Each checkpoint syncs twice, and writes a page once however often the log has it. */
+private static final int PAGES_PER_CHECKPOINT = 8_192;
+
+private static final String COPY_PREFIX = "copy-";
 
     private final Path path;
     private final Path workFolder;
@@ -70,14 +75,16 @@ final class DatabaseFile implements AutoCloseable {
     SQLiteConnection connect(Path file) throws SQLException {
         SQLiteConfig config = new SQLiteConfig();
         config.setBusyTimeout(BUSY_MILLIS);
-        config.enforceForeignKeys(true);
+        config.setCacheSize(-CACHE_KIB);
+config.enforceForeignKeys(true);
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
         // As a URI, so that the driver takes no part of the name for an option.
         SQLiteConnection connection =
                 (SQLiteConnection)
                         config.createConnection("jdbc:sqlite:" + file.toUri().toASCIIString());
         try {
-            setup.prepare(connection);
+            Sql.texts(connection, "PRAGMA wal_autocheckpoint = " + PAGES_PER_CHECKPOINT);
+setup.prepare(connection);
             return connection;
         } catch (SQLException | RuntimeException e) {
             connection.close();
