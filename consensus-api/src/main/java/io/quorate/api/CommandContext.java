@@ -56,7 +56,7 @@ final class CommandContext implements GroupContext {
 
     @Override
     public boolean setTimer(String name, Duration delay) {
-        boolean isEndless = delay.getSeconds() >= LATEST.getEpochSecond();
+        boolean isEndless = delay.toSeconds() >= LATEST.getEpochSecond();
         Instant due = isEndless ? LATEST : now.plus(delay.isNegative() ? Duration.ZERO : delay);
         return set(name, new Change(Optional.of(due), () -> group.setTimer(name, delay)));
     }

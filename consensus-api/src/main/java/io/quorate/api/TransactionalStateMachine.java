@@ -42,16 +42,20 @@ import org.jspecify.annotations.Nullable;
 public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedStateMachine<C, R>
         implements DurableStateMachine, CanonicalState {
 
-    /** A command or a timer, with what it sees of the group; nothing without a version. */
-    private record Step<T, V extends @Nullable Object>(
-            TransactionalStore.Query<T, V> code, @Nullable CommandContext context) {}
+    /**
+     * A command or a timer that has succeeded.
+     *
+     * @param code runs it again
+     * @param context what it sees of the group; null without a version
+     */
+    private record Step<T>(TransactionalStore.Query<T, ?> code, @Nullable CommandContext context) {}
 
     private record Running<T>(Thread thread, T transaction, @Nullable CommandContext context) {}
 
     private final TransactionalStore<T> store;
 
     /** The steps that have succeeded since the last commit. */
-    private final List<Step<T, ?>> batch = new ArrayList<>();
+    private final List<Step<T>> batch = new ArrayList<>();
 
     /** Rows of commits that did not move the position. They only say who has written the state. */
     private final Map<Bytes, Optional<Bytes>> unwrittenRows = new LinkedHashMap<>();
@@ -149,26 +153,31 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
         C command = decodeCommand(decision);
         R result;
         try {
+            // The first run may change the decoded command, so a further one decodes it anew.
             result =
                     transact(
-                            transaction -> {
-                                checkVersionInUse(command);
-                                return execute(transaction, command);
-                            });
+                            first -> executeChecked(first, command),
+                            again -> executeChecked(again, decodeCommand(decision)));
         } catch (Rejected e) {
             return rejection(decision, e.reason);
         }
         return encodeResult(result);
     }
 
+    private R executeChecked(T transaction, C command) throws Exception {
+        checkVersionInUse(command);
+        return execute(transaction, command);
+    }
+
     @Override
     public final void applyGroupTimer(String name) {
+        TransactionalStore.Query<T, Boolean> timer =
+                transaction -> {
+                    onGroupTimer(transaction, name);
+                    return true;
+                };
         try {
-            transact(
-                    transaction -> {
-                        onGroupTimer(transaction, name);
-                        return true;
-                    });
+            transact(timer, timer);
         } catch (Rejected e) {
             ThrownExceptions.log("the timer '" + name + "'", e.reason);
         }
@@ -187,16 +196,17 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
         }
     }
 
-    private <V extends @Nullable Object> V transact(TransactionalStore.Query<T, V> code)
+    private <V extends @Nullable Object> V transact(
+            TransactionalStore.Query<T, V> code, TransactionalStore.Query<T, V> again)
             throws Rejected {
         GroupContext group = attachedContext();
-        Step<T, V> step = new Step<>(code, group == null ? null : new CommandContext(group));
+        Step<T> step = new Step<>(again, group == null ? null : new CommandContext(group));
         beginChange();
         try {
             T transaction = begin();
             V result;
             try {
-                result = run(step, transaction);
+                result = run(code, step.context, transaction);
             } catch (Throwable e) {
                 ApplicationCode.rethrowIfLocal(e);
                 undo();
@@ -218,10 +228,12 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
         return store.beginCommand(() -> groupContext().now());
     }
 
-    private <V extends @Nullable Object> V run(Step<T, V> step, T transaction) throws Exception {
-        running = new Running<>(Thread.currentThread(), transaction, step.context);
+    private <V extends @Nullable Object> V run(
+            TransactionalStore.Query<T, V> code, @Nullable CommandContext context, T transaction)
+            throws Exception {
+        running = new Running<>(Thread.currentThread(), transaction, context);
         try {
-            V result = step.code.run(transaction);
+            V result = code.run(transaction);
             store.endCommand();
             return result;
         } finally {
@@ -231,20 +243,20 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
 
     private void undo() throws IOException {
         if (!store.undoCommand()) {
-            for (Step<T, ?> step : batch) {
+            for (Step<T> step : batch) {
                 redo(step);
             }
         }
     }
 
-    private void redo(Step<T, ?> step) throws IOException {
+    private void redo(Step<T> step) throws IOException {
         CommandBoundary.reach();
         if (step.context != null) {
             step.context.rewind();
         }
         T transaction = begin();
         try {
-            run(step, transaction);
+            run(step.code, step.context, transaction);
         } catch (Exception e) {
             throw new IOException("a command has succeeded, but fails when it runs again: " + e, e);
         }

@@ -1,5 +1,7 @@
 package io.quorate.store.sqlite;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import io.quorate.api.support.DirectoryLock;
 import io.quorate.api.support.DurableFiles;
 import java.io.IOException;
@@ -14,8 +16,10 @@ import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
 
 /** The files of a database, which one store has to itself. Thread-safe. */
 final class DatabaseFile implements AutoCloseable {
@@ -23,12 +27,13 @@ final class DatabaseFile implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(SqliteStore.class.getName());
 
     private static final int BUSY_MILLIS = 10_000;
+    private static final int BUSY_PAUSE_MILLIS = 20;
     private static final int CACHE_KIB = 8 << 10;
 
-/** Each checkpoint syncs twice, and writes a page once however often the log has it. */
-private static final int PAGES_PER_CHECKPOINT = 8_192;
+    /** Each checkpoint syncs twice, and writes a page once however often the log has it. */
+    private static final int PAGES_PER_CHECKPOINT = 8_192;
 
-private static final String COPY_PREFIX = "copy-";
+    private static final String COPY_PREFIX = "copy-";
 
     private final Path path;
     private final Path workFolder;
@@ -76,7 +81,7 @@ private static final String COPY_PREFIX = "copy-";
         SQLiteConfig config = new SQLiteConfig();
         config.setBusyTimeout(BUSY_MILLIS);
         config.setCacheSize(-CACHE_KIB);
-config.enforceForeignKeys(true);
+        config.enforceForeignKeys(true);
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
         // As a URI, so that the driver takes no part of the name for an option.
         SQLiteConnection connection =
@@ -84,7 +89,7 @@ config.enforceForeignKeys(true);
                         config.createConnection("jdbc:sqlite:" + file.toUri().toASCIIString());
         try {
             Sql.texts(connection, "PRAGMA wal_autocheckpoint = " + PAGES_PER_CHECKPOINT);
-setup.prepare(connection);
+            setup.prepare(connection);
             return connection;
         } catch (SQLException | RuntimeException e) {
             connection.close();
@@ -121,12 +126,23 @@ setup.prepare(connection);
     }
 
     /**
-     * Leaves all data in the one file, so that no log is applied to its successor. This fails while
-     * any other connection is open, also in another process.
+     * Leaves all data in the one file, so that no log is applied to its successor. This fails if
+     * another connection stays open, also in another process.
      */
     void leaveWalMode() throws SQLException {
-        try (Connection connection = connect()) {
-            Sql.setJournalMode(connection, "delete");
+        long begun = System.nanoTime();
+        // SQLite does not wait for this lock by itself.
+        while (true) {
+            try (Connection connection = connect()) {
+                Sql.setJournalMode(connection, "delete");
+                return;
+            } catch (SQLException e) {
+                if (e.getErrorCode() != SQLiteErrorCode.SQLITE_BUSY.code
+                        || System.nanoTime() - begun > MILLISECONDS.toNanos(BUSY_MILLIS)) {
+                    throw e;
+                }
+                LockSupport.parkNanos(MILLISECONDS.toNanos(BUSY_PAUSE_MILLIS));
+            }
         }
     }
 

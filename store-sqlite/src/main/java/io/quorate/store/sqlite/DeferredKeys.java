@@ -17,7 +17,7 @@ final class DeferredKeys {
 
     private final PreparedStatement insert;
     private final PreparedStatement delete;
-    private boolean mayExist;
+
     private boolean wasSearched;
 
     /**
@@ -46,26 +46,13 @@ final class DeferredKeys {
                 """);
         this.insert = connection.prepareStatement("INSERT INTO quorate_parent VALUES (0)");
         this.delete = connection.prepareStatement("DELETE FROM quorate_parent");
-        this.mayExist =
-                Sql.number(
-                                connection,
-                                "SELECT count(*) FROM sqlite_master WHERE sql LIKE '%deferred%'")
-                        > 0;
-        if (isSearched()) {
+        if (areViolated()) {
             throw new SQLException(
                     "this version of SQLite does not show violations of deferred foreign keys");
         }
     }
 
-    /**
-     * @param mayBeNew whether the last command may have declared such a key
-     */
-    boolean areViolated(boolean mayBeNew) throws SQLException {
-        mayExist |= mayBeNew;
-        return mayExist && isSearched();
-    }
-
-    private boolean isSearched() throws SQLException {
+    boolean areViolated() throws SQLException {
         wasSearched = false;
         Sql.run(insert);
         boolean isSearched = wasSearched;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.Function;
@@ -54,17 +55,27 @@ final class DeterministicFunctions implements AutoCloseable {
     /**
      * @param onFailure gets what a function has thrown, which SQLite reports like a wrong argument
      */
-    DeterministicFunctions(Connection connection, Consumer<Throwable> onFailure)
+    DeterministicFunctions(Connection connection, Schema schema, Consumer<Throwable> onFailure)
             throws SQLException {
         this.onFailure = onFailure;
         for (String name : REFUSED) {
             Function.create(connection, name, new Refused(name));
         }
         for (String name : OF_DATES) {
-            Function.create(connection, name, new OfDates(name), -1, Function.FLAG_DETERMINISTIC);
+            Function.create(
+                    connection,
+                    name,
+                    new OfDates(name, () -> schema.mayStoreResultOf(name)),
+                    -1,
+                    Function.FLAG_DETERMINISTIC);
         }
         for (Map.Entry<String, String> keyword : KEYWORDS.entrySet()) {
-            Function.create(connection, keyword.getKey(), new OfDates(keyword.getValue()), 0, 0);
+            Function.create(
+                    connection,
+                    keyword.getKey(),
+                    new OfDates(keyword.getValue(), () -> false),
+                    0,
+                    0);
         }
     }
 
@@ -93,9 +104,11 @@ final class DeterministicFunctions implements AutoCloseable {
         private static final int NULL = 5;
 
         private final String name;
+        private final BooleanSupplier mayBeStored;
 
-        OfDates(String name) {
+        OfDates(String name, BooleanSupplier mayBeStored) {
             this.name = name;
+            this.mayBeStored = mayBeStored;
         }
 
         @Override
@@ -113,7 +126,8 @@ final class DeterministicFunctions implements AutoCloseable {
         }
 
         /**
-         * @throws IllegalStateException if they ask for local time, or the group has no time
+         * @throws IllegalStateException if they ask for local time, or for a present time that is
+         *     refused
          */
         private List<@Nullable Object> arguments() throws SQLException {
             int firstTime = name.equals("strftime") ? 1 : 0;
@@ -153,7 +167,14 @@ final class DeterministicFunctions implements AutoCloseable {
             };
         }
 
+        /** SQLite refuses the time in an index. This cannot tell who calls, so it refuses all. */
         private String now() {
+            if (mayBeStored.getAsBoolean()) {
+                throw new IllegalStateException(
+                        "an index or a generated column uses "
+                                + name
+                                + "(), so that takes no 'now'; pass it CURRENT_TIMESTAMP instead");
+            }
             return FORMAT.format(Objects.requireNonNull(time).instant());
         }
 

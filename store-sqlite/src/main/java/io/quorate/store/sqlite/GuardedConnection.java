@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,14 +63,30 @@ final class GuardedConnection implements AutoCloseable {
                     ResultSet.class,
                     DatabaseMetaData.class);
 
+    private static final Method SET_NAMED_SAVEPOINT =
+            Stream.of(Connection.class.getMethods())
+                    .filter(
+                            each ->
+                                    each.getName().equals("setSavepoint")
+                                            && each.getParameterCount() == 1)
+                    .findAny()
+                    .orElseThrow();
+
     private final Connection connection;
+    private final Consumer<List<String>> onStatement;
     private final Set<AutoCloseable> open = Collections.newSetFromMap(new IdentityHashMap<>(4));
     private boolean isOver;
-    private boolean mayHaveDeferredKey;
+    private boolean hasLargestRowId;
+    private int savepoints;
+    private int rollbacks;
     private @Nullable Throwable failure;
     private @Nullable String rejection;
 
-    GuardedConnection(Connection real) {
+    /**
+     * @param onStatement gets the tokens of all SQL before it runs
+     */
+    GuardedConnection(Connection real, Consumer<List<String>> onStatement) {
+        this.onStatement = onStatement;
         this.connection = guard(Connection.class, real);
     }
 
@@ -79,6 +96,11 @@ final class GuardedConnection implements AutoCloseable {
 
     /** Whether every replica throws this alike. An unknown code is a failure. */
     static boolean isRejection(SQLException thrown) {
+        // A savepoint beside the open result of a change. No lock is involved.
+        if (thrown.getErrorCode() == SQLiteErrorCode.SQLITE_BUSY.code
+                && String.valueOf(thrown.getMessage()).contains("SQL statements in progress")) {
+            return true;
+        }
         return thrown instanceof SQLiteException || thrown.getErrorCode() != 0
                 ? REJECTIONS.contains(thrown.getErrorCode() & 0xFF)
                 : !DRIVER_FAILURES.contains(
@@ -95,8 +117,15 @@ final class GuardedConnection implements AutoCloseable {
         rejection = rejection == null ? reason : rejection;
     }
 
-    synchronized boolean mayHaveDeferredKey() {
-        return mayHaveDeferredKey;
+    /** After the largest row ID, SQLite picks further ones by chance, or reports a full disk. */
+    synchronized void rejectLargestRowId(String table) {
+        hasLargestRowId = true;
+        reject(
+                "the row ID "
+                        + Long.MAX_VALUE
+                        + " in "
+                        + table
+                        + " would make later ones differ between replicas");
     }
 
     /**
@@ -127,12 +156,20 @@ final class GuardedConnection implements AutoCloseable {
     }
 
     private void classify(Throwable thrown) {
-        if (thrown instanceof Error || (thrown instanceof SQLException sql && !isRejection(sql))) {
+        if (thrown instanceof Error
+                || (thrown instanceof SQLException sql
+                        && !isRejection(sql)
+                        && !isOutOfRowIds(sql))) {
             fail(thrown);
         }
     }
 
+    private boolean isOutOfRowIds(SQLException thrown) {
+        return hasLargestRowId && thrown.getErrorCode() == SQLiteErrorCode.SQLITE_FULL.code;
+    }
+
     private <T> T guard(Class<T> type, Object real) {
+        int rollbacksBefore = rollbacks;
         return type.cast(
                 Proxy.newProxyInstance(
                         GuardedConnection.class.getClassLoader(),
@@ -141,6 +178,7 @@ final class GuardedConnection implements AutoCloseable {
                                 invoke(
                                         proxy,
                                         real,
+                                        rollbacksBefore,
                                         method,
                                         arguments == null ? new Object[0] : arguments)));
     }
@@ -148,7 +186,8 @@ final class GuardedConnection implements AutoCloseable {
     // The identity of a proxy matters, not its contents.
     @SuppressWarnings("ReferenceEquality")
     private synchronized @Nullable Object invoke(
-            Object proxy, Object real, Method method, Object[] arguments) throws Throwable {
+            Object proxy, Object real, int rollbacksBefore, Method method, Object[] arguments)
+            throws Throwable {
         return switch (method.getName()) {
             case "equals" -> proxy == arguments[0];
             case "hashCode" -> System.identityHashCode(proxy);
@@ -158,8 +197,25 @@ final class GuardedConnection implements AutoCloseable {
             case "getConnection" -> connection;
             case "isWrapperFor" -> ((Class<?>) arguments[0]).isInstance(proxy);
             case "unwrap" -> unwrap(proxy, (Class<?>) arguments[0]);
+            case "setSavepoint" -> {
+                requireAllowed(real, method.getName(), arguments);
+                // The driver's numbers count per connection, and appear in its errors.
+                yield call(
+                        real,
+                        SET_NAMED_SAVEPOINT,
+                        arguments.length > 0
+                                ? arguments
+                                : new Object[] {"savepoint_" + ++savepoints});
+            }
             default -> {
                 requireAllowed(real, method.getName(), arguments);
+                rollbacks += method.getName().equals("rollback") ? 1 : 0;
+                // SQLite would end the result only if an earlier command of the batch has changed
+                // the schema.
+                if (rollbacks != rollbacksBefore && method.getName().equals("next")) {
+                    throw new SQLException(
+                            "a rollback to a savepoint has ended this result; read all its rows before");
+                }
                 yield guarded(method.getReturnType(), call(real, method, arguments));
             }
         };
@@ -189,7 +245,7 @@ final class GuardedConnection implements AutoCloseable {
         if (arguments.length > 0
                 && arguments[0] instanceof String sql
                 && TAKING_SQL.contains(method)) {
-            mayHaveDeferredKey |= SqlRules.check(sql).contains("deferred");
+            onStatement.accept(SqlRules.check(sql));
         }
     }
 

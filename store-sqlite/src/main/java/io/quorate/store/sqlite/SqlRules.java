@@ -6,6 +6,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The statements that commands and queries may run. Those that are left out would end the batch's
@@ -19,18 +21,8 @@ final class SqlRules {
 
     private static final Set<String> ALLOWED =
             Set.of(
-                    "select",
-                    "values",
-                    "with",
-                    "insert",
-                    "replace",
-                    "update",
-                    "delete",
-                    "alter",
-                    "drop",
-                    "reindex",
-                    "savepoint",
-                    "release");
+                    "select", "values", "with", "insert", "replace", "update", "delete", "alter",
+                    "drop", "reindex");
 
     /** The pragmas that read the schema, or whose value is a part of the database. */
     private static final Set<String> PRAGMAS =
@@ -44,6 +36,10 @@ final class SqlRules {
                     "index_xinfo",
                     "foreign_key_list",
                     "foreign_key_check");
+
+    /** Tables that show or change one connection or one file, and not the data. */
+    private static final Pattern LOCAL_TABLE =
+            Pattern.compile("sqlite_(stat\\d|dbpage|stmt)|dbstat|pragma_(.+)");
 
     /** SQLite takes it for a space. */
     private static final char BYTE_ORDER_MARK = 0xFEFF;
@@ -95,6 +91,7 @@ final class SqlRules {
                                 + " are reserved, and so is "
                                 + token);
             }
+            requireNoLocalTable(token);
         }
         String verb = tokens.get(0);
         switch (verb) {
@@ -106,11 +103,11 @@ final class SqlRules {
                     throw new SQLException("EXPLAIN of a PRAGMA is not allowed");
                 }
             }
-            case "begin", "commit", "end", "rollback" -> {
-                if (!verb.equals("rollback") || !tokens.contains("to")) {
-                    throw new SQLException(verb.toUpperCase(Locale.ROOT) + IS_ONE_TRANSACTION);
-                }
-            }
+            case "begin", "commit", "end", "rollback", "savepoint", "release" ->
+                    throw new SQLException(
+                            verb.toUpperCase(Locale.ROOT)
+                                    + IS_ONE_TRANSACTION
+                                    + ". For a savepoint, call setSavepoint");
             default -> {
                 if (!ALLOWED.contains(verb)) {
                     throw new SQLException(
@@ -118,6 +115,14 @@ final class SqlRules {
                                     + verb.toUpperCase(Locale.ROOT));
                 }
             }
+        }
+    }
+
+    private static void requireNoLocalTable(String token) throws SQLException {
+        Matcher local = LOCAL_TABLE.matcher(token);
+        if (local.matches() && (local.group(2) == null || !PRAGMAS.contains(local.group(2)))) {
+            throw new SQLException(
+                    token + " may differ between replicas; read it with another program");
         }
     }
 
@@ -142,7 +147,7 @@ final class SqlRules {
     }
 
     /** Words and quoted names in lower case, and signs. A text is only its opening quote. */
-    private static List<String> tokensOf(String sql) {
+    static List<String> tokensOf(String sql) {
         List<String> tokens = new ArrayList<>();
         for (int at = 0; at < sql.length(); ) {
             char first = sql.charAt(at);

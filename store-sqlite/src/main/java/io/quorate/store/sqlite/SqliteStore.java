@@ -152,7 +152,8 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     public <V extends @Nullable Object> V query(Query<Connection, V> query) throws Exception {
         return readers.<V, Exception>read(
                 connection -> {
-                    try (GuardedConnection guarded = new GuardedConnection(connection)) {
+                    try (GuardedConnection guarded =
+                            new GuardedConnection(connection, tokens -> {})) {
                         return query.run(guarded.connection());
                     }
                 });

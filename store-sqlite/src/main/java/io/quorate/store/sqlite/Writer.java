@@ -24,6 +24,7 @@ final class Writer implements AutoCloseable {
 
     private final SQLiteConnection connection;
     private final DeterministicFunctions functions;
+    private final Schema schema;
     private final DeferredKeys deferredKeys;
     private final PreparedStatement savepoint;
     private final PreparedStatement release;
@@ -39,13 +40,14 @@ final class Writer implements AutoCloseable {
         Sql.setJournalMode(connection, "wal");
         Sql.texts(connection, "PRAGMA journal_size_limit = " + LOG_BYTES_KEPT);
         this.position = OwnTables.position(connection);
+        this.schema = new Schema(connection);
         this.deferredKeys = new DeferredKeys(connection);
         this.savepoint = connection.prepareStatement("SAVEPOINT quorate_command");
         this.release = connection.prepareStatement("RELEASE quorate_command");
         connection.setAutoCommit(false);
         connection.addCommitListener(new RollbackListener());
         connection.addUpdateListener((type, database, table, rowId) -> onRow(table, rowId));
-        this.functions = new DeterministicFunctions(connection, e -> command().fail(e));
+        this.functions = new DeterministicFunctions(connection, schema, e -> command().fail(e));
     }
 
     static Writer open(DatabaseFile file) throws SQLException {
@@ -83,15 +85,23 @@ final class Writer implements AutoCloseable {
         tables().setPosition(position);
         Sql.run(savepoint);
         functions.setTime(time);
-        command = new GuardedConnection(connection);
+        schema.refresh();
+        command = new GuardedConnection(connection, schema::onStatement);
         return command.connection();
     }
 
     /** Keeps the command's changes, unless the result says why it must be undone. */
     Optional<SQLException> endCommand() throws SQLException {
-        GuardedConnection ended = command();
-        Optional<SQLException> rejection = ended.finish();
-        if (rejection.isEmpty() && deferredKeys.areViolated(ended.mayHaveDeferredKey())) {
+        Optional<SQLException> rejection = command().finish();
+        if (rejection.isEmpty() && schema.hasExhaustedSequence()) {
+            rejection =
+                    Optional.of(
+                            new SQLException(
+                                    "the row ID "
+                                            + Long.MAX_VALUE
+                                            + " would leave AUTOINCREMENT no further one"));
+        }
+        if (rejection.isEmpty() && schema.mayHaveDeferredKey() && deferredKeys.areViolated()) {
             rejection =
                     Optional.of(
                             new SQLiteException(
@@ -124,15 +134,9 @@ final class Writer implements AutoCloseable {
         position = next;
     }
 
-    /** After the largest row ID, SQLite picks further ones by chance, or reports a full disk. */
     private void onRow(String table, long rowId) {
         if (rowId == Long.MAX_VALUE && command != null) {
-            command.reject(
-                    "the row ID "
-                            + rowId
-                            + " in "
-                            + table
-                            + " would make later ones differ between replicas");
+            command.rejectLargestRowId(table);
         }
     }
 
@@ -146,6 +150,7 @@ final class Writer implements AutoCloseable {
         public void onRollback() {
             if (command != null) {
                 isBatchLost = true;
+                schema.invalidate();
                 command.reject("a statement has rolled the command back");
             }
         }

@@ -3,13 +3,21 @@ package io.quorate.store.sqlite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.Codec;
+import io.quorate.api.Decision;
+import io.quorate.api.TransactionalStateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -134,6 +142,10 @@ class CommandTest {
                 "SELECT datetime(0, 'localtime')",
                 "SELECT total_changes()",
                 "INSERT INTO t VALUES (9223372036854775807, 1)",
+                "INSERT INTO t VALUES (9223372036854775807, 1), (NULL, 2)",
+                "INSERT OR IGNORE INTO t VALUES (9223372036854775807, 7)",
+                "SAVEPOINT a",
+                "SELECT file FROM pragma_database_list",
                 "/* first */ commit",
                 "END TRANSACTION",
                 "ROLLBACK",
@@ -149,7 +161,7 @@ class CommandTest {
             })
     void whatWouldDifferOrIsWrongIsRejected(String sql) {
         db.run(
-                "CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, token DEFAULT (hex(randomblob(4))))");
+                "CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, token UNIQUE DEFAULT (hex(randomblob(4))))");
 
         assertThat(db.run("INSERT INTO t VALUES (7, 7)", sql)).startsWith("rejected");
 
@@ -162,7 +174,7 @@ class CommandTest {
                 "SELECT 'a; COMMIT', \"x\" FROM t -- ; COMMIT",
                 "CREATE TRIGGER u AFTER INSERT ON t BEGIN SELECT CASE 1 WHEN 1 THEN 2 END; SELECT 3; END; SELECT 1;",
                 "CREATE VIEW v AS SELECT temp.x FROM t AS temp",
-                "SAVEPOINT a; INSERT INTO t VALUES ('quorate_'); ROLLBACK TO a; RELEASE a",
+                "INSERT INTO t VALUES ('quorate_'); SELECT name FROM pragma_table_info('t')",
                 "pragma main.user_version = 2"
             })
     void ordinaryStatementsPass(String sql) throws SQLException {
@@ -171,6 +183,87 @@ class CommandTest {
                 .hasMessageContaining("one transaction");
         db.run("CREATE TABLE t (x)");
         assertThat(db.run(sql)).doesNotContain("rejected");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CREATE INDEX i ON t (at) WHERE at < datetime('now')",
+                "ALTER TABLE t ADD COLUMN day AS (datetime(at))"
+            })
+    void thePresentTimeStaysOutOfIndexesAndGeneratedColumns(String definition) throws IOException {
+        db.run("CREATE TABLE t (at, note DEFAULT (date('now')))");
+        assertThat(db.run(definition, "INSERT INTO t (at) VALUES ('now')"))
+                .contains("takes no 'now'");
+        assertThat(db.run("SELECT datetime('now')")).startsWith("2031");
+
+        db.run(definition);
+        db.commit();
+        db.close();
+        open();
+
+        assertThat(db.run("INSERT INTO t (at) VALUES ('now')")).contains("takes no 'now'");
+        assertThat(db.run("SELECT date('now') || datetime(CURRENT_TIMESTAMP)")).startsWith("2031");
+        assertThat(db.canonical()).isNotEmpty();
+    }
+
+    @Test
+    void thePlannersStatisticsCannotBeChanged() {
+        assertThatThrownBy(() -> SqlRules.check("DELETE FROM sqlite_stat1"))
+                .hasMessageContaining("may differ");
+    }
+
+    @Test
+    void aMistakeWithASavepointIsTheSameRejectionInEveryBatch() throws Exception {
+        try (SqliteStore store = SqliteStore.open(folder.resolve("other.db"))) {
+            Connection first = store.beginCommand(InstantSource.fixed(Script.NOW));
+            Sql.run(first, "CREATE TABLE t (x); INSERT INTO t VALUES (1), (2), (3)");
+            String name = first.setSavepoint().getSavepointName();
+            store.endCommand();
+
+            Connection second = store.beginCommand(InstantSource.fixed(Script.NOW));
+            ResultSet rows = second.createStatement().executeQuery("SELECT x FROM t");
+            rows.next();
+            Savepoint savepoint = second.setSavepoint();
+            Sql.run(second, "DELETE FROM t");
+            second.rollback(savepoint);
+
+            assertThat(savepoint.getSavepointName()).isEqualTo(name);
+            assertThatThrownBy(rows::next).hasMessageContaining("has ended this result");
+            assertThat(Sql.number(second, "SELECT count(*) FROM t")).isEqualTo(3);
+            second.prepareStatement("INSERT INTO t VALUES (4) RETURNING x").executeQuery();
+            assertThatThrownBy(second::setSavepoint).hasMessageContaining("in progress");
+            assertThat(store.undoCommand()).isTrue();
+        }
+    }
+
+    @Test
+    void aCommandThatRunsAgainIsDecodedAgain() throws IOException {
+        Codec<Queue<String>> queues = Codec.text(text -> new ArrayDeque<>(List.of(text)));
+        try (var draining =
+                new TransactionalStateMachine<Queue<String>, String, Connection>(
+                        SqliteStore.open(folder.resolve("other.db")), queues, Codec.STRING) {
+                    @Override
+                    protected String execute(Connection connection, Queue<String> statements)
+                            throws SQLException {
+                        while (!statements.isEmpty()) {
+                            Sql.run(connection, statements.remove());
+                        }
+                        return "";
+                    }
+                }) {
+            draining.apply(
+                    List.of(
+                            new Decision(
+                                    1,
+                                    1,
+                                    Bytes.utf8(
+                                            "CREATE TABLE t (x UNIQUE ON CONFLICT ROLLBACK); INSERT INTO t VALUES (1)")),
+                            new Decision(2, 1, Bytes.utf8("INSERT INTO t VALUES (1)"))));
+
+            long rows = draining.query(each -> Sql.number(each, "SELECT count(*) FROM t"));
+            assertThat(rows).isEqualTo(1);
+        }
     }
 
     @Test

@@ -13,6 +13,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +93,29 @@ class DatabaseFileTest {
             assertThat(script.run(change)).isEmpty();
 
             assertThat(script.canonical()).isNotEqualTo(before);
+        }
+    }
+
+    @Test
+    void aRestoreWaitsForAnotherProgramThatReads() throws Exception {
+        try (Script source = new Script(folder.resolve("a.db"));
+                Script target = new Script(folder.resolve("b.db"))) {
+            source.run("CREATE TABLE t (x)");
+            ByteArrayInputStream snapshot = snapshotOf(source);
+            FutureTask<Boolean> restore =
+                    new FutureTask<>(
+                            () -> {
+                                target.restore(1, snapshot);
+                                return true;
+                            });
+            try (Connection reader = connect(folder.resolve("b.db"))) {
+                Sql.number(reader, "SELECT count(*) FROM sqlite_master");
+                new Thread(restore).start();
+                assertThatThrownBy(() -> restore.get(1, TimeUnit.SECONDS))
+                        .isInstanceOf(TimeoutException.class);
+            }
+            restore.get();
+            assertThat(target.lastApplied()).isEqualTo(1);
         }
     }
 

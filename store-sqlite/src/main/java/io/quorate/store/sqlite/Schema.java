@@ -1,0 +1,113 @@
+package io.quorate.store.sqlite;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * What the store must know of the application's schema. Within a command, that is the schema at its
+ * beginning and the definitions that it has prepared so far, whatever the batch. For one thread.
+ */
+final class Schema {
+
+    private final Connection connection;
+
+    /** The functions that indexes and generated columns call. */
+    private final Set<String> storedFunctions = new HashSet<>();
+
+    private boolean mayHaveDeferredKey;
+    private boolean mayHaveAutoincrement;
+    private boolean isStale = true;
+
+    Schema(Connection connection) {
+        this.connection = connection;
+    }
+
+    /** Call it before each command. */
+    void refresh() throws SQLException {
+        if (isStale) {
+            storedFunctions.clear();
+            mayHaveDeferredKey = false;
+            mayHaveAutoincrement = false;
+            for (String sql :
+                    Sql.texts(connection, "SELECT sql FROM sqlite_master WHERE sql NOT NULL")) {
+                onStatement(SqlRules.tokensOf(sql));
+            }
+            mayHaveAutoincrement &= hasSequences();
+            isStale = false;
+        }
+    }
+
+    /** Call it when changes of earlier commands were rolled back. */
+    void invalidate() {
+        isStale = true;
+    }
+
+    /** Takes note of the definitions in SQL that is about to run. */
+    void onStatement(List<String> tokens) {
+        if (tokens.contains("create") || tokens.contains("alter") || tokens.contains("drop")) {
+            isStale = true;
+            mayHaveDeferredKey |= tokens.contains("deferred");
+            mayHaveAutoincrement |= tokens.contains("autoincrement");
+            if (tokens.contains("index")) {
+                storedFunctions.addAll(functionsIn(tokens));
+            } else if (tokens.contains("table")) {
+                addGeneratedColumns(tokens);
+            }
+        }
+    }
+
+    private void addGeneratedColumns(List<String> tokens) {
+        for (int begin = 1; begin < tokens.size(); begin++) {
+            if (tokens.get(begin - 1).equals("as") && tokens.get(begin).equals("(")) {
+                storedFunctions.addAll(
+                        functionsIn(tokens.subList(begin, endOfParentheses(tokens, begin))));
+            }
+        }
+    }
+
+    private static int endOfParentheses(List<String> tokens, int begin) {
+        int end = begin + 1;
+        for (int depth = 1; depth > 0 && end < tokens.size(); end++) {
+            depth += tokens.get(end).equals("(") ? 1 : tokens.get(end).equals(")") ? -1 : 0;
+        }
+        return end;
+    }
+
+    private static List<String> functionsIn(List<String> tokens) {
+        return IntStream.range(1, tokens.size())
+                .filter(at -> tokens.get(at).equals("("))
+                .mapToObj(at -> tokens.get(at - 1))
+                .toList();
+    }
+
+    /** Whether an index or a generated column may call this function. */
+    boolean mayStoreResultOf(String function) {
+        return storedFunctions.contains(function);
+    }
+
+    boolean mayHaveDeferredKey() {
+        return mayHaveDeferredKey;
+    }
+
+    /** Whether {@code AUTOINCREMENT} has no row ID left in some table. */
+    boolean hasExhaustedSequence() throws SQLException {
+        return mayHaveAutoincrement
+                && (!isStale || hasSequences())
+                && Sql.number(
+                                connection,
+                                "SELECT count(*) FROM sqlite_sequence WHERE CAST(seq AS INTEGER) = "
+                                        + Long.MAX_VALUE)
+                        > 0;
+    }
+
+    private boolean hasSequences() throws SQLException {
+        return Sql.number(
+                        connection,
+                        "SELECT count(*) FROM sqlite_master WHERE name = 'sqlite_sequence'")
+                > 0;
+    }
+}
