@@ -14,6 +14,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.runtime.restore.Backups;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -22,8 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,9 +182,10 @@ class ExistingDataTest {
 
         @Override
         public void writeTo(OutputStream out) throws IOException {
-            if (hold.getAsBoolean()) {
-                snapshot.writeTo(out);
+            if (!hold.getAsBoolean()) {
+                throw new IOException("no space left");
             }
+            snapshot.writeTo(out);
         }
 
         @Override
@@ -296,6 +300,84 @@ class ExistingDataTest {
             group.add(2);
 
             assertThat(group.textAt(2)).isEqualTo("olda");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft, paxos", "paxos, raft"})
+    void aChangeOfEngineBeforeTheFirstCommandKeepsTheData(String engine, String next)
+            throws Exception {
+        AtomicBoolean isFull = new AtomicBoolean();
+        try (DiskGroup group =
+                new DiskGroup(folder, engine, false, withoutSnapshotsWhile(isFull))) {
+            DiskLetters.PLAIN.create(group.database(1), "old");
+            group.start(1, group.members.subList(0, 1));
+            await(() -> group.replica(1).engine().status().snapshotPosition() > 0);
+            isFull.set(true);
+            join(group.replica(1).admin().changeEngine(next, Map.of()));
+            group.stop(1);
+            DurableFiles.deleteTree(group.database(1));
+
+            group.start(1, group.members.subList(0, 1));
+
+            assertThat(group.textAt(1)).isEqualTo("old");
+        }
+    }
+
+    @Test
+    void theOnlyVoterDoesNotBeginAgainOnAnEmptyDatabaseIfItHasNoSnapshot() throws Exception {
+        try (DiskGroup group =
+                new DiskGroup(
+                        folder, "raft", false, withoutSnapshotsWhile(new AtomicBoolean(true)))) {
+            DiskLetters.PLAIN.create(group.database(1), "old");
+            group.start(1, group.members.subList(0, 1));
+            group.submit(1, "a");
+            group.stop(1);
+            DurableFiles.deleteTree(group.database(1));
+
+            group.start(1, group.members.subList(0, 1));
+
+            await(() -> group.replica(1).failure().isPresent());
+            assertThat(group.replica(1).failure().orElseThrow().message())
+                    .contains("has no snapshot of them");
+        }
+    }
+
+    private static DiskGroup.Opener withoutSnapshotsWhile(AtomicBoolean isFull) {
+        return database ->
+                new PlainLetters(database) {
+                    @Override
+                    public synchronized StateSnapshot prepareSnapshot() {
+                        return new HeldSnapshot(super.prepareSnapshot(), () -> !isFull.get());
+                    }
+                };
+    }
+
+    @Test
+    void aVoterThatCannotCompareDoesNotVouchForAFounder() throws Exception {
+        try (DiskGroup group = new DiskGroup(folder, "raft", false, PlainLetters::new)) {
+            group.start(3);
+            group.use(
+                    database ->
+                            new PlainLetters(database) {
+                                @Override
+                                public synchronized void writeCanonical(DataOutputStream out)
+                                        throws IOException {
+                                    throw new IOException("unreadable");
+                                }
+                            });
+            group.start(2);
+
+            await(
+                    () ->
+                            group.replica(3).concerns().stream()
+                                    .anyMatch(
+                                            each ->
+                                                    each.message()
+                                                            .contains("until it has compared")));
+            assertThat(group.replica(3).engine().status().applied()).isZero();
+            group.start(1);
+            assertThat(group.submit(3, "a")).isEqualTo("a");
         }
     }
 }

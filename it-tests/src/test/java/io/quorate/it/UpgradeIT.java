@@ -11,6 +11,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.StateComparison;
+import io.quorate.api.support.DurableFiles;
 import io.quorate.process.UnusedPorts;
 import io.quorate.testing.Checkout;
 import java.io.BufferedReader;
@@ -239,19 +240,26 @@ class UpgradeIT {
         String[] two = argumentsOfTwo(engine, "thrift");
         OutsideProjects.run(directory, "a\n", releasedLetters("12", two));
         Bytes markKey = Bytes.utf8("g");
+        // A database that is rebuilt waits like any other.
+        DurableFiles.deleteTree(LettersProcess.databaseOf(2, two));
         PlainLetters letters = new PlainLetters(LettersProcess.databaseOf(2, two));
         try (Replica second = NotesProcess.start(2, letters, two)) {
             assertThat(compareWithReleased(second, two).isEqual()).isTrue();
             assertThat(letters.sessionRows()).doesNotContainKey(markKey);
 
+            long snapshotBefore = second.engine().status().snapshotPosition();
             PlainLetters upgraded = new PlainLetters(LettersProcess.databaseOf(1, two));
             try (Replica first = NotesProcess.start(1, upgraded, two)) {
+
                 await(
                         "the marks",
                         () ->
                                 !join(first.submit(Bytes.utf8("c"))).isEmpty()
                                         && letters.sessionRows().containsKey(markKey)
                                         && upgraded.sessionRows().containsKey(markKey));
+                await(
+                        "a snapshot with the mark",
+                        () -> second.engine().status().snapshotPosition() > snapshotBefore);
                 assertThat(join(first.admin().digest()).isEqual()).isTrue();
             }
 

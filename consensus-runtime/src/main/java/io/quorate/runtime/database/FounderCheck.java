@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +25,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It begins if a founder with the same data has begun. It stops if one with other data has.
  * Otherwise it begins with a majority, unless it hears a founder with other data: a majority of
- * empty replicas must not outvote the one that has the application's data.
+ * empty replicas must not outvote the one that has the application's data. A voter that has begun
+ * from a snapshot cannot compare, and counts only if no further one is left to ask.
  */
 final class FounderCheck {
 
@@ -46,12 +48,15 @@ final class FounderCheck {
     /**
      * This replica at its start.
      *
-     * @param voters the founding ones
+     * @param voters the present ones; founders may have been removed since
      * @param data empty if the state is beyond position 0, or cannot be compared
      * @param isAtStart whether the state is still at position 0, which a snapshot may change
      */
     record Founder(
-            NodeId self, List<NodeId> voters, Optional<Origin> data, BooleanSupplier isAtStart) {}
+            NodeId self,
+            Supplier<List<NodeId>> voters,
+            Optional<Origin> data,
+            BooleanSupplier isAtStart) {}
 
     private final Founder founder;
     private final DatabaseRecord record;
@@ -105,29 +110,41 @@ final class FounderCheck {
     }
 
     private void ask(Origin own, Duration timeout) {
-        calls.ask(founder.voters.stream().filter(id -> !id.equals(founder.self)).toList(), timeout)
-                .thenAccept(answers -> lanes.loop(() -> judge(own, answers, timeout)));
+        List<NodeId> voters = founder.voters.get();
+        calls.ask(voters.stream().filter(id -> !id.equals(founder.self)).toList(), timeout)
+                .thenAccept(answers -> lanes.loop(() -> judge(own, voters, answers, timeout)));
     }
 
-    private void judge(Origin own, Map<NodeId, Answer> answers, Duration timeout) {
+    private void judge(
+            Origin own, List<NodeId> voters, Map<NodeId, Answer> answers, Duration timeout) {
         Predicate<Answer> differs = each -> each.origin().filter(own::contradicts).isPresent();
         String begunOthers = describe(answers, differs.and(Answer::hasBegun));
         String others = describe(answers, differs);
         boolean hasBegunAlike =
                 answers.values().stream().anyMatch(differs.negate().and(Answer::hasBegun));
-        boolean isMajority = 2 * (answers.size() + 1) > founder.voters.size();
+        List<NodeId> silent =
+                voters.stream()
+                        .filter(id -> !id.equals(founder.self) && !answers.containsKey(id))
+                        .toList();
+        long unknowing =
+                answers.values().stream()
+                        .filter(each -> each.origin().isEmpty() && !each.isOldRelease())
+                        .count();
+        boolean isMajority = silent.isEmpty() || 2 * (silent.size() + unknowing) < voters.size();
         if (!founder.isAtStart.getAsBoolean()) {
-            report(Optional.empty());
+            report(Optional.empty(), false);
         } else if (hasBegunAlike || (others.isEmpty() && isMajority)) {
-            report(Optional.empty());
+            report(Optional.empty(), false);
             lanes.storage(() -> store(own));
         } else if (!begunOthers.isEmpty()) {
-            report(Optional.empty());
+            report(Optional.empty(), false);
             stop(
                     "node %s has the data %s, but its group has begun with other data: %s"
                             .formatted(founder.self, own, begunOthers));
         } else {
-            report(others.isEmpty() ? Optional.empty() : Optional.of(disagreement(own, others)));
+            report(
+                    Optional.of(others.isEmpty() ? waitingFor(silent) : disagreement(own, others)),
+                    !others.isEmpty());
             Duration next =
                     isMajority || timeout.equals(TIMEOUT_MAX) ? timeout : timeout.multipliedBy(2);
             lanes.loopAfter(PAUSE_NANOS, () -> ask(own, next));
@@ -155,11 +172,22 @@ final class FounderCheck {
                 "");
     }
 
-    private void report(Optional<Concern> now) {
+    private Concern waitingFor(List<NodeId> silent) {
+        return new Concern(
+                "founding",
+                "node %s applies no command until it has compared its data with those of the nodes %s"
+                        .formatted(founder.self, silent),
+                "start those nodes, or replace this replica",
+                "");
+    }
+
+    private void report(Optional<Concern> now, boolean refusesRequests) {
         if (!now.equals(concern)) {
             concern = now;
             now.ifPresent(present -> LOG.warn("{}", present.message()));
-            host.refuseRequests(now.map(present -> new ConsensusError.Invalid(present.message())));
+            host.refuseRequests(
+                    now.filter(any -> refusesRequests)
+                            .map(present -> new ConsensusError.Invalid(present.message())));
         }
     }
 

@@ -9,7 +9,6 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Decision;
 import io.quorate.api.EngineContext;
-import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TransactionalStateMachine;
@@ -51,7 +50,7 @@ public final class GroupDatabase {
     /** Whether the state's own code sees the mark, which a store keeps to itself. */
     private final boolean isMarkVisible;
 
-    private final CompletableFuture<Void> started = new CompletableFuture<>();
+    private final CompletableFuture<ConsensusEngine> started = new CompletableFuture<>();
     private volatile @Nullable FounderCheck founders;
     private volatile boolean isAtStart;
 
@@ -80,7 +79,7 @@ public final class GroupDatabase {
                                         history.get().orElse(incarnation)));
         this.isMarkVisible = !(context.stateMachine() instanceof TransactionalStateMachine);
         this.isAtStart = code.get(context.stateMachine()::lastApplied) == 0;
-        if (isAtStart || !isMarkVisible) {
+        if (!isMarkVisible) {
             ownership.allowMark();
         }
     }
@@ -101,14 +100,12 @@ public final class GroupDatabase {
      * @param stop stops the replica
      */
     public void prepare(ReplicaSessions sessions, Consumer<ConsensusError> stop) {
-        List<NodeId> voters = context.initialMembers().voters();
-        boolean isCompared =
-                isAtStart && voters.size() > 1 && context.stateMachine() instanceof CanonicalState;
+        boolean isCompared = isAtStart && context.stateMachine() instanceof CanonicalState;
         FounderCheck check =
                 new FounderCheck(
                         new FounderCheck.Founder(
                                 context.self(),
-                                voters,
+                                () -> started.join().status().membership().voters(),
                                 isCompared ? readOrigin() : Optional.empty(),
                                 () -> isAtStart),
                         record,
@@ -144,8 +141,12 @@ public final class GroupDatabase {
 
     /** Call it once the sessions and the calls have started. */
     public void start(ConsensusEngine engine) {
-        new MarkSupport(ownership, calls, engine, lanes).start();
-        started.complete(null);
+        markSupport(engine).start();
+        started.complete(engine);
+    }
+
+    private MarkSupport markSupport(ConsensusEngine engine) {
+        return new MarkSupport(ownership, calls, engine, lanes);
     }
 
     /** Never blocks. */
@@ -174,7 +175,13 @@ public final class GroupDatabase {
 
         @Override
         public CompletionStage<Void> confirm() {
-            return started.thenCompose(done -> Objects.requireNonNull(founders).confirm());
+            return started.thenCompose(
+                    engine ->
+                            markSupport(engine)
+                                    .askAsFounder()
+                                    .thenAcceptBoth(
+                                            Objects.requireNonNull(founders).confirm(),
+                                            (asked, confirmed) -> {}));
         }
 
         @Override

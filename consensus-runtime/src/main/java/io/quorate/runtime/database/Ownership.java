@@ -7,6 +7,8 @@ import io.quorate.api.NodeId;
 import io.quorate.runtime.session.DatabaseOwner;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,7 @@ final class Ownership implements DatabaseOwner {
     private final NodeId self;
     private final DatabaseRecord record;
     private final Supplier<GroupMark> own;
+    private final CompletableFuture<Long> firstMark = new CompletableFuture<>();
 
     /** The mark in the database; empty bytes for none. */
     private volatile Bytes stored = Bytes.EMPTY;
@@ -51,6 +54,11 @@ final class Ownership implements DatabaseOwner {
     /** The mark in the database; empty bytes for none. May be called on any thread. */
     Bytes stored() {
         return stored;
+    }
+
+    /** Completes with the position at which a database that had no mark has got one. */
+    CompletionStage<Long> firstMark() {
+        return firstMark;
     }
 
     private static Bytes markIn(Map<Bytes, Bytes> rows) {
@@ -103,7 +111,9 @@ final class Ownership implements DatabaseOwner {
         }
         GroupMark mark = own.get();
         Bytes row = mark.encode();
+        boolean isFirst = stored.isEmpty();
         record.addMark(row);
+        mayMark = true;
         if (!row.equals(stored)) {
             changes.put(GroupMark.KEY, Optional.of(row));
         }
@@ -113,6 +123,9 @@ final class Ownership implements DatabaseOwner {
         // A state machine that only takes proposals may have got away with dropping its rows.
         if (!record.isMarked() && markIn(state.sessionRows()).equals(row)) {
             record.markedFrom(position);
+            if (isFirst) {
+                firstMark.complete(position);
+            }
         }
     }
 }

@@ -265,13 +265,15 @@ final class GenerationMachine implements StateMachine, InitialData.Source {
     }
 
     private Generation following(Closing closed, Seal.Open open, long position) {
+        // Initial data count as a command at position 1, which an empty state lacks.
+        long first = initialData().isPresent() ? Math.min(1, state.lastApplied()) : 0;
         return new Generation(
                 generation.number() + 1,
                 closed.order().engine(),
                 closed.order().settings(),
                 Membership.initial(open.members()),
                 position,
-                lastCommand,
+                Math.max(first, lastCommand),
                 open.versions(),
                 open.epochs(),
                 generation.origin());

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 final class DurableSessions implements StateMachine {
 
     private static final String WAY_BACK =
-            ". Delete no file: no command is lost. If all replicas stop here, change execute so that it returns a result for this command, and start them with that code; otherwise fix this machine, and start its replica again";
+            ". Delete no file: no command is lost. If all replicas stop here, change execute so that it returns a result for this command, or the code of this timer so that it returns, and start them with that code; otherwise fix this machine, and start its replica again";
 
     /** The state machines whose transaction was left open when their replica was closed. */
     private static final Set<DurableStateMachine> CUT_OFF =
@@ -97,6 +97,8 @@ final class DurableSessions implements StateMachine {
                 CUT_OFF.add(state);
             }
             throw e;
+        } catch (RuntimeException | Error e) {
+            throw applyFailed(decisions.get(0), e);
         }
         commit(decisions.get(decisions.size() - 1).position());
         return results;
@@ -136,10 +138,14 @@ final class DurableSessions implements StateMachine {
             if (e instanceof ConsensusException) {
                 throw e;
             }
-            Throwable cause = FutureFailure.of(e);
-            throw new ConsensusException(
-                    new ConsensusError.ApplyFailed(decision.position(), cause + WAY_BACK), cause);
+            throw applyFailed(decision, e);
         }
+    }
+
+    private static ConsensusException applyFailed(Decision decision, Throwable thrown) {
+        Throwable cause = FutureFailure.of(thrown);
+        return new ConsensusException(
+                new ConsensusError.ApplyFailed(decision.position(), cause + WAY_BACK), cause);
     }
 
     @Override
