@@ -136,7 +136,7 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
     }
 
     /** The command may throw any exception, and its caller must learn the original one. */
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <E extends Exception> E undeclared(Exception thrown) throws E {
         throw (E) thrown;
     }
