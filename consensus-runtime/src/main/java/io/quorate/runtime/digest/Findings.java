@@ -123,7 +123,7 @@ final class Findings {
 
     private String replacement() {
         return isReplaceable
-                ? "replace it: stop it, empty its folder, and start it when the command says so"
+                ? "replace it: stop it, empty its folder and any database of its own, and start it when the command says so"
                 : "take it out of the members, remove its replica there, and let it join again";
     }
 

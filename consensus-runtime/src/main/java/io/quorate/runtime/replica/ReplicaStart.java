@@ -218,7 +218,7 @@ final class ReplicaStart {
         long applied = plan.stateMachine().lastApplied();
         if (applied > 0) {
             throw new ConsensusError.Invalid(
-                            "the state machine is at position %d already, but %s has no log. Give each start a new, empty state machine, and delete its files if it has any; or name the folder that it has run with"
+                            "the state machine is at position %d already, but %s has no log. Give each start a new, empty state machine, and move its files away if it has any; or name the folder that it has run with"
                                     .formatted(applied, context.directory()))
                     .asException();
         }

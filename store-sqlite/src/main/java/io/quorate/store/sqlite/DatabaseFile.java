@@ -163,7 +163,7 @@ final class DatabaseFile implements AutoCloseable {
                 path
                         + " is replaced by a snapshot of its group. Its former contents are in "
                         + kept
-                        + ", which you can delete");
+                        + ". If the group was meant to begin with them, stop all replicas, move their folders and databases away, and move that file back");
     }
 
     /** Replaces the file atomically, after {@link #leaveWalMode}. */

@@ -101,7 +101,8 @@ final class GuardedConnection implements AutoCloseable {
                 && String.valueOf(thrown.getMessage()).contains("SQL statements in progress")) {
             return true;
         }
-        return thrown instanceof SQLiteException || thrown.getErrorCode() != 0
+        boolean hasCode = thrown instanceof SQLiteException || thrown.getErrorCode() != 0;
+        return hasCode
                 ? REJECTIONS.contains(thrown.getErrorCode() & 0xFF)
                 : !DRIVER_FAILURES.contains(
                         String.valueOf(thrown.getMessage()).toLowerCase(Locale.ROOT));

@@ -142,7 +142,7 @@ final class SqlRules {
             throw new SQLException(
                     "PRAGMA "
                             + pragma
-                            + " concerns one connection, and not the replicated data; set it in SqliteStore.Setup");
+                            + " concerns one connection or file, and not the replicated data; use it in SqliteStore.Setup, or from another program");
         }
     }
 

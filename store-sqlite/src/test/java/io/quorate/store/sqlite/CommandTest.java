@@ -124,6 +124,28 @@ class CommandTest {
     }
 
     @Test
+    void aParentTableIsRebuiltTogetherWithItsChildren() {
+        db.run(
+                "CREATE TABLE parent (id INTEGER PRIMARY KEY)",
+                "CREATE TABLE child (id REFERENCES parent ON DELETE CASCADE)",
+                "INSERT INTO parent VALUES (1)",
+                "INSERT INTO child VALUES (1)");
+
+        db.run(
+                "CREATE TABLE parent2 (id INTEGER PRIMARY KEY, name)",
+                "CREATE TABLE child2 (id REFERENCES parent2 ON DELETE CASCADE)",
+                "INSERT INTO parent2 SELECT id, 'a' FROM parent",
+                "INSERT INTO child2 SELECT id FROM child",
+                "DROP TABLE child",
+                "DROP TABLE parent",
+                "ALTER TABLE parent2 RENAME TO parent",
+                "ALTER TABLE child2 RENAME TO child");
+
+        assertThat(db.ask("SELECT name FROM child JOIN parent USING (id)")).isEqualTo("a");
+        assertThat(db.run("INSERT INTO child VALUES (2)")).contains("FOREIGN KEY");
+    }
+
+    @Test
     void aDateMayBeIndexed() {
         db.run(
                 "CREATE TABLE t (at)",
