@@ -1189,6 +1189,8 @@
                 <include>io/quorate/runtime/session/*.java</include>
                 <include>io/quorate/runtime/storage/*.java</include>
                 <include>io/quorate/spring/*.java</include>
+                <include>io/quorate/store/rocksdb/*.java</include>
+                <include>io/quorate/store/sqlite/*.java</include>
                 <include>io/quorate/testkit/client/*.java</include>
                 <include>io/quorate/testkit/engine/*.java</include>
                 <include>io/quorate/testkit/history/*.java</include>
@@ -1198,6 +1200,7 @@
                 <include>io/quorate/testkit/search/*.java</include>
                 <include>io/quorate/testkit/sim/*.java</include>
                 <include>io/quorate/testkit/storage/*.java</include>
+                <include>io/quorate/testkit/store/*.java</include>
                 <include>io/quorate/testkit/submit/*.java</include>
                 <include>io/quorate/testkit/transport/*.java</include>
                 <include>io/quorate/transport/grpc/*.java</include>

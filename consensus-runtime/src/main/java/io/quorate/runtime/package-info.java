@@ -17,9 +17,10 @@
  *       connects it to the API.
  *   <li>Between replicas: {@code peer} carries requests, {@code forward} work for the leader, and
  *       {@code transfer} snapshots.
- *   <li>Protecting the data: {@code history} keeps groups apart, {@code digest} compares states,
- *       {@code repair} mends a storage, and {@code rejoin} replaces a lost one. {@code backup}
- *       writes backups, and {@code restore} restores them.
+ *   <li>Protecting the data: {@code history} keeps groups apart, {@code database} ties a state on
+ *       disk to its group, {@code digest} compares states, {@code repair} mends a storage, and
+ *       {@code rejoin} replaces a lost one. {@code backup} writes backups, and {@code restore}
+ *       restores them.
  *   <li>Many groups: {@code node} hosts them, and {@code placement} moves them between nodes.
  *   <li>Small tools: {@code support}, and {@code poll} for waiting.
  * </ul>

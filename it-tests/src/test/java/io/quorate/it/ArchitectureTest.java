@@ -285,7 +285,8 @@ class ArchitectureTest {
         onlyIn("io.micronaut..", "io.quorate.server..");
         onlyIn("jakarta.inject..", "io.quorate.server..");
         onlyIn("org.springframework..", "io.quorate.spring..");
-        onlyIn("org.rocksdb..", "io.quorate.kv.rocksdb..");
+        onlyIn("org.rocksdb..", "io.quorate.kv.rocksdb..", "io.quorate.store.rocksdb");
+        onlyIn("org.sqlite..", "io.quorate.store.sqlite");
         onlyIn("org.apache.thrift..", "io.quorate.transport.thrift..", "io.quorate.kv.thrift..");
         onlyIn(
                 "io.netty..",
