@@ -160,7 +160,7 @@ public class SqliteBench {
     }
 
     private static List<Member> onFreePorts() throws IOException {
-        InetAddress loopback = InetAddress.getByName("127.0.0.1");
+        InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
         try (ServerSocket first = new ServerSocket(0, 1, loopback);
                 ServerSocket second = new ServerSocket(0, 1, loopback);
                 ServerSocket third = new ServerSocket(0, 1, loopback)) {
