@@ -2,11 +2,22 @@ package io.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import io.quorate.api.Providers;
+import io.quorate.paxos.PaxosSimulation;
+import io.quorate.raft.RaftSimulation;
 import io.quorate.testkit.sim.EngineChanges;
+import io.quorate.testkit.sim.Fault;
+import io.quorate.testkit.sim.GroupOperation;
+import io.quorate.testkit.sim.LastingCondition;
+import io.quorate.testkit.sim.SimOptions;
+import io.quorate.testkit.sim.Simulation;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Engines take each other's place in simulated worlds, under all faults. */
@@ -47,5 +58,30 @@ class ChangingEnginesTest {
     @Tag("soak")
     void aPlantedMistakeIsFound(PlantedMistake mistake) throws Exception {
         SEARCH.find(mistake, EngineChangeWorlds.class);
+    }
+
+    /** Each engine is the first one under every other condition. */
+    @Tag("slow")
+    @ParameterizedTest
+    @EnumSource
+    void aChangeEndsOrIsRefusedUnderALastingCondition(LastingCondition condition) {
+        SimOptions options =
+                SimOptions.DEFAULT
+                        .withFaults(Set.of(Fault.LOSS, Fault.CRASH))
+                        .withTurmoil(Duration.ofMillis(500))
+                        .withSegmentBytes(1 << 20);
+        Simulation<?> raft = RaftSimulation.withDefaults(options);
+        Simulation<?> paxos = PaxosSimulation.withDefaults(options);
+        boolean isRaftFirst = condition.ordinal() % 2 == 0;
+        EngineChanges changes =
+                new EngineChanges(isRaftFirst ? "raft" : "paxos")
+                        .withoutRequests()
+                        .and(Providers.engines().named("raft"), raft)
+                        .and(Providers.engines().named("paxos"), paxos);
+
+        (isRaftFirst ? raft : paxos)
+                .changing(changes)
+                .operating(GroupOperation.CHANGE_ENGINE, condition)
+                .check(1, 2);
     }
 }

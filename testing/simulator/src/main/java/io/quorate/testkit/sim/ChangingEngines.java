@@ -69,6 +69,14 @@ final class ChangingEngines implements EngineExtension {
                         .flatMap(kind -> kind.provider().logFormat());
     }
 
+    @Override
+    public String otherEngine() {
+        return changes.kinds().keySet().stream()
+                .filter(name -> !name.equals(changes.first()))
+                .findFirst()
+                .orElseThrow();
+    }
+
     // ---- the engine of a node ----
 
     @Override

@@ -4,12 +4,17 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ProposalResult;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The writes with which a check loads a cluster that has converged. */
 final class CheckLoad {
 
+    static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private static final long SETTLE_NANOS = 5_000_000_000L;
     private static final long STEP_NANOS = 1_000_000;
 
     private final SimCluster cluster;
@@ -19,6 +24,8 @@ final class CheckLoad {
     private int failures;
     private int lastBegun = -1;
     private int lastAcknowledged = -1;
+    private long lastSuccessNanos;
+    private long longestPauseNanos;
 
     /** Counts the starts and stops, so that the timer of an earlier load does nothing. */
     private int loads;
@@ -45,6 +52,50 @@ final class CheckLoad {
         return () -> lastAcknowledged > before;
     }
 
+    /** The longest time without an acknowledged write since the last {@link #start}. */
+    long longestPauseNanos() {
+        return Math.max(longestPauseNanos, world.timeline.now() - lastSuccessNanos);
+    }
+
+    /** The time of one round trip and a slow sync, on ordered links. */
+    long stepNanos() {
+        return Objects.requireNonNull(world.links).roundTripNanosMax() + 3 * world.swarm.syncNanos;
+    }
+
+    void pass(long nanos) {
+        world.runUntil(world.timeline.now() + nanos);
+    }
+
+    /**
+     * Waits until all nodes have a new command, and what earlier faults have set off is over.
+     *
+     * @return the leader; empty if the world has failed
+     */
+    Optional<SimProcess> settle() {
+        pass(SETTLE_NANOS);
+        await("no node leads", PATIENCE, () -> leader() != null);
+        long before = oracle.size();
+        write(Integer.BYTES);
+        await(
+                "the nodes do not agree on healthy links",
+                PATIENCE,
+                () -> oracle.lastCommand() > before && haveAllCaughtUp());
+        if (leader() == null) {
+            world.fail("no node leads on healthy links" + cluster.describe());
+        }
+        return Optional.ofNullable(leader()).filter(any -> !world.isBroken());
+    }
+
+    boolean haveAllCaughtUp() {
+        return cluster.nodes().stream()
+                .map(SimNode::process)
+                .allMatch(
+                        process ->
+                                process != null
+                                        && process.machineState().position()
+                                                >= oracle.lastCommand());
+    }
+
     void stop() {
         loads++;
     }
@@ -62,13 +113,19 @@ final class CheckLoad {
 
     /** Writes at intervals, until {@link #stop}. */
     void start(long intervalNanos) {
-        writeEvery(intervalNanos, ++loads);
+        start(intervalNanos, Integer.BYTES);
     }
 
-    private void writeEvery(long intervalNanos, int load) {
+    void start(long intervalNanos, int bytes) {
+        lastSuccessNanos = world.timeline.now();
+        longestPauseNanos = 0;
+        writeEvery(intervalNanos, bytes, ++loads);
+    }
+
+    private void writeEvery(long intervalNanos, int bytes, int load) {
         if (load == loads) {
-            write(Integer.BYTES);
-            world.timeline.after(intervalNanos, () -> writeEvery(intervalNanos, load));
+            write(bytes);
+            world.timeline.after(intervalNanos, () -> writeEvery(intervalNanos, bytes, load));
         }
     }
 
@@ -105,6 +162,8 @@ final class CheckLoad {
 
         if (result instanceof ProposalResult.Decided decided) {
             lastAcknowledged = Math.max(lastAcknowledged, operation);
+            longestPauseNanos = longestPauseNanos();
+            lastSuccessNanos = world.timeline.now();
             oracle.acknowledge(at.node().index(), operation, decided.position(), decided.result());
         } else if (result instanceof ProposalResult.Refused) {
             failures++;

@@ -45,4 +45,9 @@ interface EngineExtension {
     default Optional<LogFormat> logFormat(String engine, LogFormat first) {
         return Optional.of(first);
     }
+
+    /** The name of an engine that the world did not begin with. */
+    default String otherEngine() {
+        throw new IllegalStateException("this simulation has one engine; see Simulation.changing");
+    }
 }

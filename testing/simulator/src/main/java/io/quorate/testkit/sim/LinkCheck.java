@@ -4,6 +4,7 @@ import io.quorate.api.ConsensusEngine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 /** Puts a cluster that has converged into the situation of a {@link LinkRule}, and checks it. */
@@ -15,27 +16,23 @@ final class LinkCheck {
     private static final int SMALL_BYTES = 4 << 10;
     private static final double COPIES_MAX = 1.2;
     private static final long SECOND_NANOS = 1_000_000_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration PATIENCE = CheckLoad.PATIENCE;
 
     private final SimCluster cluster;
     private final World world;
     private final SimLinks links;
-    private final Oracle oracle;
     private final CheckLoad load;
 
-    LinkCheck(SimCluster cluster, SimLinks links) {
+    LinkCheck(SimCluster cluster) {
         this.cluster = cluster;
         this.world = cluster.world();
-        this.links = links;
-        this.oracle = cluster.oracle();
+        this.links = Objects.requireNonNull(world.links);
         this.load = new CheckLoad(cluster);
     }
 
     void check(LinkRule rule) {
-        settle();
-        SimProcess leader = load.leader();
-        if (leader == null || world.isBroken()) {
-            world.fail("no node leads on healthy links" + cluster.describe());
+        SimProcess leader = load.settle().orElse(null);
+        if (leader == null) {
             return;
         }
         world.trace.log(-1, "checks " + rule);
@@ -46,6 +43,7 @@ final class LinkCheck {
                     case CATCH_UP -> () -> catchUp(leader, follower);
                     case SILENT_LEADER -> () -> silentLeader(leader);
                     case DEAD_LEADER -> () -> deadLeader(leader);
+                    case FAR_VOTER -> () -> farVoter(leader);
                     case BROKEN_LINK -> () -> brokenLink(leader, follower);
                     case HUNG_DISK -> () -> hungDisk(leader);
                     case HUB -> () -> hub(follower);
@@ -55,33 +53,7 @@ final class LinkCheck {
         load.stop();
         cluster.network().heal();
         links.measure(true);
-        settle();
-    }
-
-    /** Waits until all nodes have a new command, and what earlier faults have set off is over. */
-    private void settle() {
-        pass(5 * SECOND_NANOS);
-        load.await("no node leads", PATIENCE, () -> load.leader() != null);
-        long before = oracle.size();
-        load.write(Integer.BYTES);
-        load.await(
-                "the nodes do not agree on healthy links",
-                PATIENCE,
-                () -> oracle.lastCommand() > before && haveAllCaughtUp());
-    }
-
-    private boolean haveAllCaughtUp() {
-        return cluster.nodes().stream()
-                .map(SimNode::process)
-                .allMatch(
-                        process ->
-                                process != null
-                                        && process.machineState().position()
-                                                >= oracle.lastCommand());
-    }
-
-    private void pass(long nanos) {
-        world.runUntil(world.timeline.now() + nanos);
+        load.settle();
     }
 
     private void steadyLoad(SimProcess leader) {
@@ -91,7 +63,7 @@ final class LinkCheck {
         for (int round = 0; round < 3; round++) {
             written += writeBurst();
         }
-        load.await("the followers do not keep up", PATIENCE, this::haveAllCaughtUp);
+        load.await("the followers do not keep up", PATIENCE, load::haveAllCaughtUp);
         requireSameLeader(leader, epoch, "under a steady load");
         requireOnce(
                 links.payloadBytes() - before,
@@ -109,7 +81,7 @@ final class LinkCheck {
         load.write(LARGE_BYTES);
         for (int i = 0; i < small; i++) {
             load.write(SMALL_BYTES);
-            pass(1_000_000);
+            load.pass(1_000_000);
         }
         load.await("commands have no outcome", PATIENCE, () -> load.outstanding() <= open);
         if (load.failures() > failures) {
@@ -122,13 +94,14 @@ final class LinkCheck {
     }
 
     private void catchUp(SimProcess leader, SimNode follower) {
-        long downNanos = 2 * links.nanosFor(2L * LARGE_BYTES) + 8 * stepNanos() + 2 * SECOND_NANOS;
+        long downNanos =
+                2 * links.nanosFor(2L * LARGE_BYTES) + 8 * load.stepNanos() + 2 * SECOND_NANOS;
         long before = links.payloadBytes();
         long epoch = epochOf(leader);
         others(follower).forEach(other -> links.reset(follower.index(), other.index(), downNanos));
         long written = writeBurst() + writeBurst();
-        load.await("a follower does not catch up", PATIENCE, this::haveAllCaughtUp);
-        pass(downNanos);
+        load.await("a follower does not catch up", PATIENCE, load::haveAllCaughtUp);
+        load.pass(downNanos);
         requireSameLeader(leader, epoch, "while a follower catches up");
         long needed = written * (cluster.size() - 2);
         requireOnce(links.payloadBytes() - before - needed, written, "while a follower catches up");
@@ -136,31 +109,41 @@ final class LinkCheck {
 
     private void silentLeader(SimProcess leader) {
         links.measure(false);
-        pass(SECOND_NANOS);
-        others(leader.node()).forEach(other -> cut(leader.node(), other));
-        requireDecision("after the leader fell silent", 10 * SECOND_NANOS + 40 * stepNanos());
+        load.pass(SECOND_NANOS);
+        others(leader.node()).forEach(other -> cluster.cut(leader.node(), other));
+        requireDecision("after the leader fell silent", 10 * SECOND_NANOS + 40 * load.stepNanos());
     }
 
     private void deadLeader(SimProcess leader) {
         leader.die(CrashMode.KEEP_ALL);
         // A restart would count as a fail-over if the node won again.
-        others(leader.node()).forEach(other -> cut(leader.node(), other));
-        requireDecision("after the leader died", SECOND_NANOS / 4 + 12 * stepNanos());
+        others(leader.node()).forEach(other -> cluster.cut(leader.node(), other));
+        requireDecision("after the leader died", SECOND_NANOS / 4 + 12 * load.stepNanos());
+    }
+
+    private void farVoter(SimProcess leader) {
+        if (cluster.size() > 3) {
+            // The voter with the lowest ID has the first turn.
+            links.lengthen(others(leader.node()).get(0).index(), 800_000_000);
+            load.pass(3 * SECOND_NANOS);
+        }
+        deadLeader(leader);
     }
 
     private void brokenLink(SimProcess leader, SimNode follower) {
         long epoch = epochOf(leader);
-        long nanos = 3 * SECOND_NANOS + 12 * stepNanos();
+        long nanos = 3 * SECOND_NANOS + 12 * load.stepNanos();
         links.reset(leader.node().index(), follower.index(), nanos);
-        requireDecision("with one broken link", SECOND_NANOS + 4 * stepNanos());
-        pass(nanos);
+        requireDecision("with one broken link", SECOND_NANOS + 4 * load.stepNanos());
+        load.pass(nanos);
         requireSameLeader(leader, epoch, "because of one broken link");
     }
 
     private void hungDisk(SimProcess leader) {
         leader.node().slowDownSyncs(PATIENCE.toNanos());
         for (int i = 0; i < 3; i++) {
-            requireDecision("while the leader's disk hangs", SECOND_NANOS / 10 + 4 * stepNanos());
+            requireDecision(
+                    "while the leader's disk hangs", SECOND_NANOS / 10 + 4 * load.stepNanos());
         }
         leader.node().slowDownSyncs(0);
         leader.makeDurable(leader.machineState());
@@ -169,29 +152,20 @@ final class LinkCheck {
 
     private void hub(SimNode hub) {
         for (SimNode one : others(hub)) {
-            others(hub).forEach(other -> cut(one, other));
+            others(hub).forEach(other -> cluster.cut(one, other));
         }
-        requireDecision("while the nodes reach only a hub", 10 * SECOND_NANOS + 40 * stepNanos());
+        requireDecision(
+                "while the nodes reach only a hub", 10 * SECOND_NANOS + 40 * load.stepNanos());
     }
 
     private void staleHub(SimProcess leader, SimNode hub) {
-        cut(leader.node(), hub);
-        requireDecision("with one cut link", SECOND_NANOS + 4 * stepNanos());
+        cluster.cut(leader.node(), hub);
+        requireDecision("with one cut link", SECOND_NANOS + 4 * load.stepNanos());
         hub(hub);
-    }
-
-    /** The time of one round trip and a slow sync. */
-    private long stepNanos() {
-        return links.roundTripNanosMax() + 3 * world.swarm.syncNanos;
     }
 
     private List<SimNode> others(SimNode node) {
         return cluster.nodes().stream().filter(other -> other != node).toList();
-    }
-
-    private void cut(SimNode one, SimNode other) {
-        cluster.network().cut(one.index(), other.index(), true);
-        cluster.network().cut(other.index(), one.index(), true);
     }
 
     private void requireDecision(String when, long limitNanos) {

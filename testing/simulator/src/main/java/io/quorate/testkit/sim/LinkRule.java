@@ -26,6 +26,12 @@ public enum LinkRule {
      */
     DEAD_LEADER,
     /**
+     * As {@link #DEAD_LEADER}, and as soon, although one follower is far away. With only three
+     * nodes, none is.
+     */
+    FAR_VOTER,
+
+    /**
      * The connections between the leader and one follower are reset and refused. The leader stays,
      * and decides.
      */

@@ -14,9 +14,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -140,16 +140,17 @@ final class SimCluster {
 
     /** Whether this world injects disk errors. */
     boolean disksFail() {
-        return world.swarm.has(Fault.DISK_ERROR);
+        return world.swarm.has(Fault.DISK_ERROR)
+                || nodes.stream().anyMatch(node -> node.disk().isFull());
     }
 
     /**
      * @param rules the rules of liveness to check at the end
-     * @param linkRules those of ordered links; null for the hostile network
+     * @param linkChecks the checks on ordered links; null for the hostile network
      */
-    SimReport run(List<RecoveryRule> rules, @Nullable List<LinkRule> linkRules) {
+    SimReport run(List<RecoveryRule> rules, @Nullable List<Consumer<SimCluster>> linkChecks) {
         Stopwatch watch = new Stopwatch();
-        if (linkRules != null) {
+        if (linkChecks != null) {
             network.useLinks();
         }
         begin();
@@ -172,20 +173,21 @@ final class SimCluster {
                 new RecoveryCheck(this).check(rule);
             }
         }
-        if (linkRules != null) {
-            check(linkRules);
+        for (Consumer<SimCluster> check :
+                linkChecks == null ? List.<Consumer<SimCluster>>of() : linkChecks) {
+            if (!world.isBroken()) {
+                check.accept(this);
+            }
         }
         stopAll();
         checkHistory();
         return world.report(seed, watch);
     }
 
-    private void check(List<LinkRule> linkRules) {
-        for (LinkRule rule : linkRules) {
-            if (!world.isBroken()) {
-                new LinkCheck(this, Objects.requireNonNull(world.links)).check(rule);
-            }
-        }
+    /** Cuts the links between two nodes, in both directions. */
+    void cut(SimNode one, SimNode other) {
+        network.cut(one.index(), other.index(), true);
+        network.cut(other.index(), one.index(), true);
     }
 
     SimWorkload workload() {

@@ -259,6 +259,10 @@ public final class SimDisk implements Disk {
         names = new TreeMap<>(durableNames);
     }
 
+    boolean isFull() {
+        return full;
+    }
+
     /** Ends a disk-full fault. */
     void freeSpace() {
         full = false;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongBiFunction;
+import java.util.stream.Stream;
 
 /**
  * Links as TCP makes them. Each has a delay and a bandwidth, which its two connections share
@@ -63,8 +64,9 @@ final class SimLinks {
     private final class Link {
         final int from;
         final int to;
-        final long delayNanos;
         final List<Connection> connections = List.of(new Connection(), new Connection());
+        long delayNanos;
+        long bytesPerSecondMax = Long.MAX_VALUE;
         int turn;
         boolean isSending;
         long closedUntil;
@@ -92,7 +94,7 @@ final class SimLinks {
             }
             stalledNanos = 0;
             int bytes = Math.min(SEGMENT_BYTES, next.left);
-            long nanos = 1 + bytes * 1_000L * MILLI / bytesPerSecond;
+            long nanos = 1 + bytes * 1_000L * MILLI / Math.min(bytesPerSecond, bytesPerSecondMax);
             next.left -= bytes;
             if (next.left == 0) {
                 connection.unsentBytes -= connection.unsent.remove().bytes;
@@ -207,6 +209,20 @@ final class SimLinks {
 
     long roundTripNanosMax() {
         return roundTripNanosMax;
+    }
+
+    /** Moves a machine away, for good. {@link #roundTripNanosMax} stays that of the others. */
+    void lengthen(int machine, long roundTripNanos) {
+        linksOf(machine).forEach(link -> link.delayNanos += roundTripNanos / 2);
+    }
+
+    /** Limits the bandwidth of a machine's links, for good. */
+    void throttle(int machine, long bytesPerSecondMax) {
+        linksOf(machine).forEach(link -> link.bytesPerSecondMax = bytesPerSecondMax);
+    }
+
+    private Stream<Link> linksOf(int machine) {
+        return links.stream().filter(link -> (link.from == machine) != (link.to == machine));
     }
 
     /** The time that this many bytes occupy a link. */

@@ -16,6 +16,7 @@ import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.host.BootTokens;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +110,10 @@ final class SimProcess extends ComputerProcess {
     /** The engine, if it has started and still runs. */
     @Nullable ConsensusEngine engineInUse() {
         return running && !isDead() ? engine : null;
+    }
+
+    Group group() {
+        return Objects.requireNonNull(group);
     }
 
     void boot() {

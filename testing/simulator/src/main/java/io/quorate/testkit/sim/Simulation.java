@@ -12,8 +12,10 @@ import io.quorate.runtime.host.ReplicaEngine;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +41,7 @@ public final class Simulation<M> {
     private final List<RecoveryRule> rules;
 
     /** Null for the hostile network. */
-    private final @Nullable List<LinkRule> linkRules;
+    private final @Nullable List<Consumer<SimCluster>> linkChecks;
 
     private Simulation(
             SimOptions options,
@@ -50,8 +52,8 @@ public final class Simulation<M> {
             @Nullable Supplier<? extends SimApplication> applications,
             @Nullable LogFormat format,
             List<RecoveryRule> rules,
-            @Nullable List<LinkRule> linkRules) {
-        this.linkRules = linkRules;
+            @Nullable List<Consumer<SimCluster>> linkChecks) {
+        this.linkChecks = linkChecks;
         this.options = options;
         this.cores = cores;
         this.codec = codec;
@@ -85,7 +87,15 @@ public final class Simulation<M> {
      */
     public Simulation<M> changing(EngineChanges changes) {
         return new Simulation<>(
-                options, cores, codec, invariants, changes, applications, format, rules, linkRules);
+                options,
+                cores,
+                codec,
+                invariants,
+                changes,
+                applications,
+                format,
+                rules,
+                linkChecks);
     }
 
     /**
@@ -95,7 +105,7 @@ public final class Simulation<M> {
      */
     public Simulation<M> running(Supplier<? extends SimApplication> eachWorld) {
         return new Simulation<>(
-                options, cores, codec, invariants, changes, eachWorld, format, rules, linkRules);
+                options, cores, codec, invariants, changes, eachWorld, format, rules, linkChecks);
     }
 
     /** Returns this simulation with more damage to the disks, and with nodes that repair it. */
@@ -109,13 +119,13 @@ public final class Simulation<M> {
                 applications,
                 records,
                 rules,
-                linkRules);
+                linkChecks);
     }
 
     /** Returns this simulation with nodes that stay down once their engine's files are damaged. */
     public Simulation<M> withoutRepair() {
         return new Simulation<>(
-                options, cores, codec, invariants, changes, applications, null, rules, linkRules);
+                options, cores, codec, invariants, changes, applications, null, rules, linkChecks);
     }
 
     /** Returns this simulation with the given liveness check at the end of each world. */
@@ -129,7 +139,7 @@ public final class Simulation<M> {
                 applications,
                 format,
                 List.of(rule),
-                linkRules);
+                linkChecks);
     }
 
     /**
@@ -141,22 +151,45 @@ public final class Simulation<M> {
      *     survived its faults
      */
     public Simulation<M> onLinks(LinkRule... checked) {
+        return checkingLinks(
+                Stream.of(checked)
+                        .<Consumer<SimCluster>>map(
+                                rule -> cluster -> new LinkCheck(cluster).check(rule))
+                        .toList());
+    }
+
+    /**
+     * Returns this simulation {@linkplain #onLinks on ordered links}, with five nodes. At the end
+     * of each world, the condition begins, and an operator asks a follower for the operation. That
+     * must succeed in bounded time, and writes may pause only for a bounded time. The limits suit
+     * election timeouts of up to a second. All nodes must have survived the world's faults.
+     */
+    public Simulation<M> operating(GroupOperation operation, LastingCondition condition) {
+        return checkingOperations(check -> check.check(operation, condition));
+    }
+
+    /**
+     * As {@link #operating}, but the operator asks to promote a learner that falls further and
+     * further behind, which must not succeed.
+     */
+    public Simulation<M> promotingALearnerThatFallsBehind() {
+        return checkingOperations(OperationCheck::checkLearnerBehind);
+    }
+
+    private Simulation<M> checkingOperations(Consumer<OperationCheck> check) {
+        return withOptions(options.withNodes(5, 5))
+                .checkingLinks(List.of(cluster -> OperationCheck.of(cluster).ifPresent(check)));
+    }
+
+    private Simulation<M> checkingLinks(List<Consumer<SimCluster>> checks) {
         return new Simulation<>(
-                options,
-                cores,
-                codec,
-                invariants,
-                changes,
-                applications,
-                format,
-                rules,
-                List.of(checked));
+                options, cores, codec, invariants, changes, applications, format, rules, checks);
     }
 
     /** Returns this simulation with other options. */
     public Simulation<M> withOptions(SimOptions others) {
         return new Simulation<>(
-                others, cores, codec, invariants, changes, applications, format, rules, linkRules);
+                others, cores, codec, invariants, changes, applications, format, rules, linkChecks);
     }
 
     /** Returns this simulation with these faults in every world, at their highest rates. */
@@ -170,7 +203,7 @@ public final class Simulation<M> {
                 applications,
                 format,
                 rules,
-                linkRules);
+                linkChecks);
     }
 
     /**
@@ -201,12 +234,12 @@ public final class Simulation<M> {
      */
     public Simulation<M> withInvariant(Supplier<? extends ClusterInvariant<M>> eachWorld) {
         return new Simulation<>(
-                options, cores, codec, eachWorld, changes, applications, format, rules, linkRules);
+                options, cores, codec, eachWorld, changes, applications, format, rules, linkChecks);
     }
 
     /** Runs the world of {@code seed} to its end, or until it breaks a rule. */
     public SimReport run(long seed) {
-        return world(seed, 0).run(rules, linkRules);
+        return world(seed, 0).run(rules, linkChecks);
     }
 
     /**
@@ -215,7 +248,7 @@ public final class Simulation<M> {
      * @param linesMax how many lines to keep, the newest ones
      */
     public SimReport trace(long seed, int linesMax) {
-        return world(seed, linesMax).run(rules, linkRules);
+        return world(seed, linesMax).run(rules, linkChecks);
     }
 
     /**
@@ -244,7 +277,7 @@ public final class Simulation<M> {
 
     private SimulationFailure failure(long seed, String rule) {
         SimCluster again = world(seed, TRACE_LINES);
-        List<String> trace = again.run(rules, linkRules).trace();
+        List<String> trace = again.run(rules, linkChecks).trace();
         String message =
                 "seed "
                         + seed
