@@ -78,6 +78,13 @@ public record EngineEvent(
          */
         TIMEOUT_TOO_SHORT,
         /** Ends a {@link #TIMEOUT_TOO_SHORT}. */
-        TIMEOUT_SUFFICIENT
+        TIMEOUT_SUFFICIENT,
+        /**
+         * Records of the log have waited for seconds, and no sync has ended: the disk hangs, or is
+         * full.
+         */
+        DISK_STALLED,
+        /** A sync has ended after {@link #DISK_STALLED}. */
+        DISK_RESUMED
     }
 }

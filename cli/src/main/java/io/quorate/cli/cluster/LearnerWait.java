@@ -40,7 +40,7 @@ final class LearnerWait {
     }
 
     /**
-     * Waits until the member has almost caught up, and shows its progress.
+     * Waits until the member has caught up, and shows its progress.
      *
      * @param consequence the end of the error message after a timeout
      * @param requireRunning throws if the node's process has exited
@@ -87,7 +87,7 @@ final class LearnerWait {
         ClusterMembers.Progress progress = members.progress().get(node);
         return member.isVoter()
                 || (progress != null
-                        && ContactWatch.hasCaughtUp(
+                        && contact.hasCaughtUp(
                                 progress.sinceContactMillis(),
                                 progress.matched(),
                                 members.decided()));

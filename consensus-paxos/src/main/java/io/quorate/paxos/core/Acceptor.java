@@ -32,6 +32,8 @@ final class Acceptor implements Records.Replay {
     /** After how many election timeouts without a sync a disk counts as stalled. */
     private static final long STALL_TIMEOUTS = 4;
 
+    private static final long HUNG_TIMEOUTS = 10;
+
     private final PaxosConfig config;
     private final SlotTable slots;
     private long promised; // The highest ballot that this node has promised.
@@ -315,9 +317,14 @@ final class Acceptor implements Records.Replay {
         return Math.max(slots.openBytes(), unsyncedBytes) >= 2 * config.windowBytes();
     }
 
-    /** Whether there is a backlog, and the disk has stopped working it off. */
+    /** Whether records wait, and no sync has ended for a long time. */
     boolean isDiskStalled() {
-        return isBacklogged() && ticksWithoutSync >= STALL_TIMEOUTS * config.electionTicks();
+        return ticksWithoutSync >= STALL_TIMEOUTS * config.electionTicks();
+    }
+
+    /** Whether the disk has stalled for so long that it is unlikely to be merely slow. */
+    boolean isDiskHung() {
+        return ticksWithoutSync >= HUNG_TIMEOUTS * config.electionTicks();
     }
 
     /**

@@ -167,15 +167,6 @@ final class Leadership {
         return Optional.ofNullable(next).filter(chosen -> committed() >= chosen.version());
     }
 
-    /**
-     * Whether enough voters of {@code wanted} respond to form both quorums, and its new voters are
-     * nearly up to date.
-     */
-    boolean isReady(Configuration wanted, long now, long ticks) {
-        long near = committed() - config.window();
-        return peers.areReady(configuration, wanted, near, now, ticks);
-    }
-
     /** Whether a peer votes, and is nearly up to date. */
     boolean isNear(NodeId peer) {
         return configuration.isVoter(peer)

@@ -6,6 +6,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.CatchUpWatch;
 import io.quorate.runtime.core.VotesLeft;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a membership change on the leader, from the request until an accept quorum of the new voters
- * knows the new configuration. New voters join as learners, and are promoted when they are nearly
- * up to date.
+ * knows the new configuration. New voters join as learners, and are promoted when they have caught
+ * up.
  */
 final class MemberChange {
 
@@ -25,7 +26,12 @@ final class MemberChange {
     private static final long CATCH_UP_TIMEOUTS = 20;
 
     private record Request(
-            long id, List<Member> members, String quorum, boolean forced, long deadline) {
+            long id,
+            List<Member> members,
+            String quorum,
+            boolean forced,
+            long deadline,
+            CatchUpWatch catchUp) {
 
         boolean isMetBy(Configuration configuration) {
             return members.equals(configuration.members())
@@ -66,7 +72,8 @@ final class MemberChange {
                         change.members(),
                         rule.among(voters),
                         change.forced(),
-                        now + timeoutTicks());
+                        now + timeoutTicks(),
+                        new CatchUpWatch());
         Optional<ConsensusError> refusal = refusal(change, wanted, leading, now);
         if (refusal.isPresent()) {
             effects.refuse(id, refusal.get());
@@ -164,10 +171,21 @@ final class MemberChange {
         List<Member> first = withLearners(current, wanted.members());
         if (!first.equals(current.members())) {
             leading.propose(first, current.quorums().name(), now, effects);
-        } else if (wanted.forced()
-                || leading.isReady(wanted.under(current.version()), now, config.electionTicks())) {
+        } else if (wanted.forced() || areVotersReady(wanted, leading, now)) {
             leading.propose(wanted.members(), wanted.quorum(), now, effects);
         }
+    }
+
+    private boolean areVotersReady(Request wanted, Leadership leading, long now) {
+        Configuration current = leading.configuration();
+        long goal = wanted.catchUp().goal(leading.committed(), tick.toNanos() * now);
+        return leading.peers()
+                .areReady(
+                        current,
+                        wanted.under(current.version()),
+                        goal,
+                        now,
+                        config.electionTicks());
     }
 
     /** Whether a change is running. */

@@ -168,16 +168,19 @@ final class Proposer {
     }
 
     /**
-     * A leader whose disk has stalled can propose nothing more, so it hands over if the other
-     * voters can decide and elect without that disk. Otherwise it stays, and still serves reads.
+     * A leader decides without its stalled disk, until a backlog or a change of the members needs
+     * it. It hands over then, or once that disk counts as hung, if the other voters can decide and
+     * elect without it. Otherwise it stays, and still serves reads.
      */
     private void handOverIfDiskStalled(long now) {
+        Acceptor acceptor = node.acceptor();
+        boolean isBlocked = acceptor.isBacklogged() || leadership.isFenced();
         Peers peers = leadership.peers();
-        Configuration configuration = leadership.configuration();
-        if (node.acceptor().isDiskStalled()
-                && leadership.isSettled()
+        Configuration configuration = leadership.chosenNext().orElse(leadership.configuration());
+        if ((acceptor.isDiskHung() || (acceptor.isDiskStalled() && isBlocked))
+                && (leadership.isSettled() || !isBlocked)
                 && peers.canElect(configuration, now, node.contactTicks())
-                && !leadership.isFenced()
+                && !isRemoved()
                 && !transfer.isRunning()) {
             peers.successor(configuration, now, node.contactTicks()).ifPresent(transfer::begin);
         }

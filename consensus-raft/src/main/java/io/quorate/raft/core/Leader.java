@@ -351,10 +351,6 @@ final class Leader implements Role {
         membership.onRequested(id, change, effects);
     }
 
-    boolean isCloseBehind(NodeId peer, long entries) {
-        return replication.isCloseBehind(peer, entries);
-    }
-
     /**
      * Whether a voter has replied within an election timeout, and its replication is not stalled.
      * Unlike {@link #hasReplied}, also true if this leader is so new that the voter had no time to

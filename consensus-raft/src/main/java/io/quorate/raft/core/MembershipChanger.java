@@ -6,6 +6,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.CatchUpWatch;
 import io.quorate.runtime.core.VotesLeft;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,13 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembershipChanger {
 
-    /** A learner that lacks at most this many entries may become a voter. */
-    private static final long CAUGHT_UP_ENTRIES = 64;
-
     /** How many election timeouts a leader waits for new members to catch up. */
     private static final long CATCH_UP_TIMEOUTS = 20;
 
-    private record Change(long id, MembershipChange request, long deadlineTick) {}
+    private record Change(
+            long id, MembershipChange request, long deadlineTick, CatchUpWatch catchUp) {}
 
     private final RaftNode node;
     private final Leader leader;
@@ -49,7 +48,7 @@ final class MembershipChanger {
             return;
         }
         long timeoutTicks = CATCH_UP_TIMEOUTS * node.timeoutTicks();
-        change = new Change(id, request, node.now() + timeoutTicks);
+        change = new Change(id, request, node.now() + timeoutTicks, new CatchUpWatch());
         advance(effects);
     }
 
@@ -114,7 +113,7 @@ final class MembershipChanger {
             leader.appendConfiguration(target, List.of(), effects);
         } else if (!containsAllVoters(current, target)) {
             leader.appendConfiguration(withLearners(current, target), List.of(), effects);
-        } else if (haveCaughtUp(current, target)) {
+        } else if (haveCaughtUp(current, wanted)) {
             changeVoters(wanted, current, effects);
         }
     }
@@ -163,11 +162,12 @@ final class MembershipChanger {
         return new Membership(0, members).members();
     }
 
-    private boolean haveCaughtUp(Configuration current, List<Member> target) {
-        for (Member member : target) {
+    private boolean haveCaughtUp(Configuration current, Change wanted) {
+        long goal = wanted.catchUp().goal(node.commitIndex(), node.duration(node.now()).toNanos());
+        for (Member member : wanted.request().members()) {
             NodeId id = member.id();
             boolean promoted = member.isVoter() && !current.isVoter(id);
-            if (promoted && !leader.isCloseBehind(id, CAUGHT_UP_ENTRIES)) {
+            if (promoted && !leader.replication().hasReached(id, goal)) {
                 return false;
             }
         }

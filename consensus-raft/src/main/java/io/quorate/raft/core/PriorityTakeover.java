@@ -55,7 +55,7 @@ final class PriorityTakeover {
     }
 
     private boolean isReady(NodeId voter) {
-        return replication.isCloseBehind(voter, LAG_ENTRIES_MAX)
+        return replication.hasReached(voter, node.log().lastIndex() - LAG_ENTRIES_MAX)
                 && replication.matchIndex(voter) >= node.log().baseIndex()
                 && !replication.isStalled(voter)
                 && node.takeoverPause().mayYieldTo(voter, node.now());

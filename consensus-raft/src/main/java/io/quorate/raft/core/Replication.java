@@ -127,11 +127,12 @@ final class Replication {
         return sequence + 1;
     }
 
-    boolean isCloseBehind(NodeId peer, long entries) {
+    /** Whether a peer is in contact, and has the entries up to this index. */
+    boolean hasReached(NodeId peer, long index) {
         Progress progress = peers.get(peer);
         return progress != null
                 && progress.matchIndex() > 0
-                && progress.matchIndex() + entries >= log.lastIndex()
+                && progress.matchIndex() >= index
                 && isInContact(progress);
     }
 

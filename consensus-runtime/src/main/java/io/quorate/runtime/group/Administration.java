@@ -164,15 +164,16 @@ final class Administration implements GroupAdmin {
      * Earlier answers do not count: they may be those of a process that has lost its data since.
      */
     private static boolean hasCaughtUp(GroupView view, NodeId node, ContactWatch contact) {
-        return hasAnswered(contact, view, node)
-                && view.peer(node)
+        boolean isClose =
+                view.peer(node)
                         .filter(
                                 peer ->
-                                        ContactWatch.hasCaughtUp(
+                                        contact.hasCaughtUp(
                                                 peer.sinceContactMillis(),
                                                 peer.matched(),
                                                 view.decided()))
                         .isPresent();
+        return hasAnswered(contact, view, node) && isClose;
     }
 
     private ContactWatch newWatch() {

@@ -1,5 +1,6 @@
 package io.quorate.runtime.group;
 
+import io.quorate.runtime.core.CatchUpWatch;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
@@ -17,11 +18,7 @@ public final class ContactWatch {
     /** A member that has not answered its leader for this long counts as stopped. */
     private static final long SILENCE_MILLIS = 3_000;
 
-    /**
-     * The largest lag, in positions, of a member that has caught up. The engine awaits the rest.
-     */
-    private static final long LAG_MAX = 1_000;
-
+    private final CatchUpWatch catchUp = new CatchUpWatch();
     private final LongSupplier nanoTime;
     private final long periodNanos;
     private long reportNanos;
@@ -59,11 +56,11 @@ public final class ContactWatch {
     }
 
     /**
-     * Whether a learner may become a voter.
+     * Takes a report, and returns whether a learner may become a voter.
      *
      * @param matched the last position that it has; negative if the leader does not know it
      */
-    public static boolean hasCaughtUp(long ageMillis, long matched, long decided) {
-        return !isSilent(ageMillis) && matched >= Math.max(0, decided - LAG_MAX);
+    public synchronized boolean hasCaughtUp(long ageMillis, long matched, long decided) {
+        return matched >= catchUp.goal(decided, nanoTime.getAsLong()) && !isSilent(ageMillis);
     }
 }

@@ -4,26 +4,43 @@ import io.quorate.api.Concern;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineListener;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Reports a state machine that makes no progress, until it does again. */
+/** Reports a state machine or a disk that makes no progress, until it does again. */
 final class StallConcern implements EngineListener {
 
-    private static final String REMEDY =
-            "see in its log where it waits, and free it or restart the node";
+    private static final String OF_STATE = "state-machine-stalled";
+    private static final String OF_DISK = "disk-stalled";
 
-    private volatile List<Concern> concerns = List.of();
+    private final Map<String, Concern> concerns = new ConcurrentSkipListMap<>();
 
     @Override
     public void onEvent(EngineEvent event) {
-        if (event.kind() == EngineEvent.Kind.APPLY_STALLED) {
-            String problem = "on node " + event.node() + ", " + event.detail();
-            concerns = List.of(new Concern("state-machine-stalled", problem, REMEDY, ""));
-        } else if (event.kind() == EngineEvent.Kind.APPLY_RESUMED) {
-            concerns = List.of();
+        switch (event.kind()) {
+            case APPLY_STALLED ->
+                    raise(
+                            OF_STATE,
+                            event,
+                            "see in its log where it waits, and free it or restart the node");
+            case APPLY_RESUMED -> concerns.remove(OF_STATE);
+            case DISK_STALLED ->
+                    raise(OF_DISK, event, "check that node's disk, or replace the node");
+            // The engine of a new generation watches its own log.
+            case DISK_RESUMED, STARTED -> concerns.remove(OF_DISK);
+            default -> {
+                // Other events say nothing of stalls.
+            }
         }
     }
 
+    private void raise(String kind, EngineEvent event, String remedy) {
+        concerns.put(
+                kind,
+                new Concern(kind, "on node " + event.node() + ", " + event.detail(), remedy, ""));
+    }
+
     List<Concern> concerns() {
-        return concerns;
+        return List.copyOf(concerns.values());
     }
 }

@@ -73,6 +73,7 @@ final class CoreLoop<M> implements Loop<M> {
     private final FirstSnapshot firstSnapshot;
     private final StatusBoard board;
     private final StallWatch<M> stalls;
+    private final DiskWatch disk;
     private final FastForward<M> fastForward;
     private final RoundTrip<M> roundTrip;
     private final LivenessProbes<M> probes;
@@ -155,6 +156,7 @@ final class CoreLoop<M> implements Loop<M> {
                         lanes,
                         new StallWatch.Parts<>(
                                 owner.state, pipeline, snapshots, this, effects, owner.handOver));
+        this.disk = new DiskWatch(this.log, effects);
         this.quietTicksMin =
                 context.host().isPresent() ? electionTicks / HOSTED_TIMERS_PER_ELECTION : 0;
         this.fastForward = new FastForward<>(core, effects, requests, this);
@@ -461,6 +463,7 @@ final class CoreLoop<M> implements Loop<M> {
         snapshots.onTick(lanes.nanoTime());
         sleep.onTicks(due);
         stalls.onElapsed(due * ticks.intervalNanos());
+        disk.onElapsed(due * ticks.intervalNanos(), pipeline.decided());
         roundTrip.onTicks(due, board.core());
         pipeline.cost().onRoundTrip(roundTripNanos());
         probes.onTicks(due);

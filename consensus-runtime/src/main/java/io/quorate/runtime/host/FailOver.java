@@ -2,13 +2,18 @@ package io.quorate.runtime.host;
 
 import io.quorate.api.EngineContext;
 import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
+import io.quorate.api.QuorumRule;
 import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.ProtocolCore;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -38,6 +43,7 @@ final class FailOver<M> {
     private int candidates;
     private int place;
     private int round = ROUNDS;
+    private long turnTicks;
     private long promisedTicks;
     private long untilTurnTicks;
 
@@ -72,6 +78,7 @@ final class FailOver<M> {
             candidates = order.size();
             promisedTicks = promiseTicks == 0 ? 0 : promiseTicks + 1;
             order.remove(place);
+            turnTicks = turnTicks(status.membership().voters(), order);
             order.forEach(voter -> probes.announce(voter, epoch));
             beginTurns();
         }
@@ -86,7 +93,7 @@ final class FailOver<M> {
 
     private void beginTurns() {
         round = 0;
-        untilTurnTicks = promisedTicks + place * turnTicks();
+        untilTurnTicks = promisedTicks + place * turnTicks;
         if (untilTurnTicks == 0) {
             takeTurn();
         }
@@ -104,8 +111,25 @@ final class FailOver<M> {
         return order;
     }
 
-    private long turnTicks() {
-        return (TURN_NANOS + 2 * loop.roundTripNanos() + tickNanos - 1) / tickNanos;
+    /** A turn lasts for an election among the nearest voters, since no candidate waits for more. */
+    private long turnTicks(List<NodeId> voters, List<NodeId> others) {
+        QuorumRule rule = QuorumRule.orMajority(core.quorum(), voters);
+        Set<NodeId> near = new HashSet<>(Set.of(context.self()));
+        long roundTripNanos = 0;
+        List<PeerLink> links =
+                context.transport().links().stream()
+                        .filter(link -> link.connected() && others.contains(link.peer()))
+                        .sorted(Comparator.comparingLong(PeerLink::roundTripNanos))
+                        .toList();
+        for (PeerLink link : links) {
+            if (!rule.canElect(near)) {
+                near.add(link.peer());
+                roundTripNanos = link.roundTripNanos();
+            }
+        }
+        long followedNanos =
+                Math.min(roundTripNanos / tickNanos * tickNanos, loop.roundTripNanos());
+        return (TURN_NANOS + 2 * followedNanos + tickNanos - 1) / tickNanos;
     }
 
     /** Called before the core gets a tick. */
@@ -121,7 +145,7 @@ final class FailOver<M> {
         if (status.epoch() != epoch || status.leader().isPresent()) {
             round = ROUNDS;
         } else {
-            untilTurnTicks = candidates * turnTicks();
+            untilTurnTicks = candidates * turnTicks;
             loop.step(new Input.Campaign<>(round++));
         }
     }

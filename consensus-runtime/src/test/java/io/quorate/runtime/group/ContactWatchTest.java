@@ -26,12 +26,17 @@ class ContactWatchTest {
     }
 
     @Test
-    void aLearnerHasCaughtUpIfItAnswersAndLacksLittle() {
-        assertThat(ContactWatch.hasCaughtUp(2_999, 4_000, 5_000)).isTrue();
-        assertThat(ContactWatch.hasCaughtUp(3_000, 5_000, 5_000)).isFalse();
-        assertThat(ContactWatch.hasCaughtUp(-1, 5_000, 5_000)).isFalse();
-        assertThat(ContactWatch.hasCaughtUp(0, 3_999, 5_000)).isFalse();
-        assertThat(ContactWatch.hasCaughtUp(0, -1, 5)).isFalse();
+    void aLearnerHasCaughtUpIfItAnswersAndHasWhatWasDecidedTwoSecondsAgo() {
+        assertThat(watch.hasCaughtUp(0, 4_999, 5_000)).isFalse();
+        assertThat(watch.hasCaughtUp(2_999, 5_000, 5_000)).isTrue();
+        assertThat(watch.hasCaughtUp(3_000, 5_000, 5_000)).isFalse();
+        assertThat(watch.hasCaughtUp(-1, 5_000, 5_000)).isFalse();
+        nowMillis = 2_000;
+        assertThat(watch.hasCaughtUp(0, 5_000, 900_000)).isTrue();
+        nowMillis = 3_999;
+        assertThat(watch.hasCaughtUp(0, 5_000, 900_000)).isTrue();
+        nowMillis = 4_000;
+        assertThat(watch.hasCaughtUp(0, 899_999, 900_000)).isFalse();
     }
 
     @Test

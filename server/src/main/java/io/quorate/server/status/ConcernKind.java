@@ -29,6 +29,8 @@ public enum ConcernKind {
     SNAPSHOT_FAILURE,
     /** The state machine makes no progress, although commands wait for it. */
     STATE_MACHINE_STALLED,
+    /** No sync of the log ends, although records wait for one. */
+    DISK_STALLED,
     /** The disk will soon have no space for writes. */
     DISK_LOW,
     /** A namespace has used most or all of its quota. */

@@ -14,6 +14,7 @@ public final class ProgressConcerns implements StatusPart {
             Set.of(
                     ConcernKind.MEMBER_BEHIND.word(),
                     ConcernKind.ENGINE_CHANGE.word(),
+                    ConcernKind.DISK_STALLED.word(),
                     ConcernKind.STATE_MACHINE_STALLED.word());
 
     private final Group group;

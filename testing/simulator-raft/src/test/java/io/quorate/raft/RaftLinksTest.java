@@ -8,6 +8,8 @@ import io.quorate.raft.core.RaftMessage;
 import io.quorate.testing.mutant.KnownSeeds;
 import io.quorate.testing.mutant.MutantClassLoader;
 import io.quorate.testkit.sim.Fault;
+import io.quorate.testkit.sim.GroupOperation;
+import io.quorate.testkit.sim.LastingCondition;
 import io.quorate.testkit.sim.LinkRule;
 import io.quorate.testkit.sim.SimOptions;
 import io.quorate.testkit.sim.SimRequest;
@@ -30,6 +32,7 @@ class RaftLinksTest {
 
     private static final int WORLDS = Integer.getInteger("quorate.links.worlds", 6);
     private static final String LEASES = "leases";
+    private static final String FALLS_BEHIND = "falls behind";
 
     @ParameterizedTest
     @EnumSource(
@@ -37,6 +40,33 @@ class RaftLinksTest {
             mode = EnumSource.Mode.EXCLUDE)
     void theDefaultsKeepARule(LinkRule rule) {
         group(3, 5).onLinks(rule).check(1, WORLDS);
+    }
+
+    static Stream<Arguments> operations() {
+        return Stream.of(GroupOperation.values())
+                .filter(operation -> operation != GroupOperation.CHANGE_ENGINE)
+                .flatMap(
+                        operation ->
+                                Stream.of(LastingCondition.values())
+                                        .map(condition -> arguments(operation, condition)));
+    }
+
+    /** Each pair has other links. */
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("operations")
+    void anOperationEndsUnderALastingCondition(
+            GroupOperation operation, LastingCondition condition) {
+        group(5, 5)
+                .operating(operation, condition)
+                .check(
+                        100L * operation.ordinal() + 10L * condition.ordinal() + 1,
+                        (WORLDS + 5) / 6);
+    }
+
+    @Test
+    void aLearnerThatFallsBehindIsNotPromoted() {
+        assertThat(brokenRule(FALLS_BEHIND, 1)).isEmpty();
     }
 
     @Test
@@ -69,6 +99,24 @@ class RaftLinksTest {
 
     static Stream<Arguments> mistakes() {
         return Stream.of(
+                arguments(
+                        "caught up is a number of entries",
+                        "ADD with HEAVY_LOAD",
+                        "core/MembershipChanger",
+                        "hasReached(id, goal)",
+                        "hasReached(id, node.log().lastIndex() - 64)"),
+                arguments(
+                        "the farthest voter sets the turns",
+                        "FAR_VOTER",
+                        "host/FailOver",
+                        "if (!rule.canElect(near)) {",
+                        "{"),
+                arguments(
+                        "a stalled disk is not reported",
+                        "SNAPSHOT with LEADER_DISK_HUNG",
+                        "host/DiskWatch",
+                        "waitedNanos + nanos",
+                        "0"),
                 arguments(
                         "large messages make a leader look dead",
                         "STEADY_LOAD",
@@ -136,10 +184,20 @@ class RaftLinksTest {
     }
 
     /**
-     * Runs a world for the named {@link LinkRule}, or one with leases whose connections are often
-     * reset.
+     * Runs a world for the named {@link LinkRule} or operation, or one with leases whose
+     * connections are often reset.
      */
     private static Optional<String> brokenRule(String rule, long seed) {
+        if (rule.equals(FALLS_BEHIND)) {
+            return group(5, 5).promotingALearnerThatFallsBehind().run(seed).failure();
+        }
+        if (rule.contains(" with ")) {
+            String[] names = rule.split(" with ", 2);
+            return group(5, 5)
+                    .operating(GroupOperation.valueOf(names[0]), LastingCondition.valueOf(names[1]))
+                    .run(seed)
+                    .failure();
+        }
         SimOptions leases =
                 SimOptions.DEFAULT
                         .withNodes(3, 3)
