@@ -2,6 +2,8 @@ package io.quorate.cli.cluster;
 
 import com.google.common.collect.Sets;
 import io.quorate.admin.json.Json;
+import io.quorate.admin.v1.NamespaceStatus;
+import io.quorate.admin.v1.ReplicaStatus;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.OptionValues;
@@ -13,10 +15,13 @@ import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.NodeVerdict;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.runtime.core.CatchUpWatch;
 import io.quorate.server.placement.RunningQuorum;
+import io.quorate.server.status.ConcernKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -28,7 +33,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "may-stop",
         description = {
-            "Says whether every namespace keeps a quorum of running replicas if nodes stop. Exit code 1 if not.",
+            "Says whether every namespace keeps a quorum of replicas that run and have caught up if nodes stop. Exit code 1 if not.",
             "It changes nothing, and does not keep anybody from stopping another node."
         },
         footer = {
@@ -59,9 +64,8 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
     private List<String> demoted = new ArrayList<>();
 
     @Override
-    public Integer call() {
-        StopVerdict verdict =
-                judge(numbers(nodes), Set.copyOf(numbers(removed)), Set.copyOf(numbers(demoted)));
+    public Integer call() throws InterruptedException {
+        StopVerdict verdict = judge();
         boolean mayStop = verdict.refusals().isEmpty();
         report(
                 new Json()
@@ -79,7 +83,23 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
         return mayStop ? ExitCode.DONE : ExitCode.FAILED;
     }
 
-    private StopVerdict judge(List<Integer> stopping, Set<Integer> leavers, Set<Integer> learners) {
+    /** Under load, every replica lags at the first look. */
+    private StopVerdict judge() throws InterruptedException {
+        ReplicaLags lags = new ReplicaLags();
+        StopVerdict verdict = look(lags);
+        if (!lags.behind().isEmpty() && !verdict.equals(StopVerdict.YES)) {
+            Thread.sleep(CatchUpWatch.LAG_MAX.toMillis());
+            endpoints().restartTimeout();
+            lags.clear();
+            verdict = look(lags);
+        }
+        return verdict.equals(StopVerdict.YES) ? verdict : verdict.withWarnings(lags.behind());
+    }
+
+    private StopVerdict look(ReplicaLags lags) {
+        List<Integer> stopping = numbers(nodes);
+        Set<Integer> leavers = Set.copyOf(numbers(removed));
+        Set<Integer> learners = Set.copyOf(numbers(demoted));
         NodeReplies replies = NodeReplies.ask(endpoints().configForPart(2), false);
         StatusReply newest =
                 replies.replies().values().stream()
@@ -100,19 +120,54 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
         Set<Integer> voters =
                 Sets.difference(
                         members(cluster, NodeVerdict::votes), Sets.union(leavers, learners));
-        List<RunningQuorum> quorums = new ArrayList<>();
-        quorums.add(new RunningQuorum(NamespaceRouter.DEFAULT, newest.getQuorum(), voters, up));
+        RunningQuorum running =
+                new RunningQuorum(NamespaceRouter.DEFAULT, newest.getQuorum(), voters, up);
+        RunningQuorum ofDefault = lags.caughtUp(running, newest.getDecided(), lagsOf(cluster));
+        List<RunningQuorum> quorums = new ArrayList<>(List.of(ofDefault));
         // A drain gives each replica of a leaver to a node that runs.
-        furtherQuorums().forEach(quorum -> quorums.add(quorum.withRunning(leavers)));
+        furtherQuorums(lags).forEach(quorum -> quorums.add(quorum.withRunning(leavers)));
+        // A restart in turn waits until its node is ready, and so has caught up.
+        Set<Integer> down =
+                Sets.union(
+                        Sets.difference(members, up),
+                        Sets.difference(running.running(), ofDefault.running()));
         return isInTurn
-                ? StopVerdict.inTurn(quorums, stopping, Sets.difference(members, up))
+                ? StopVerdict.inTurn(quorums, stopping, down)
                 : StopVerdict.atOnce(quorums, Set.copyOf(stopping));
     }
 
-    private List<RunningQuorum> furtherQuorums() {
+    private static Map<Integer, Long> lagsOf(ClusterVerdict cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> node.lag().isPresent() && !hasStalledDisk(node))
+                .collect(Collectors.toMap(NodeVerdict::node, node -> node.lag().getAsLong()));
+    }
+
+    /** Such a node may apply what the others decide, but helps to decide nothing. */
+    private static boolean hasStalledDisk(NodeVerdict node) {
+        return node.concerns().stream()
+                .anyMatch(concern -> concern.kind().equals(ConcernKind.DISK_STALLED.word()));
+    }
+
+    private List<RunningQuorum> furtherQuorums(ReplicaLags lags) {
         try (KvAdmin admin = endpoints().connectAdmin()) {
-            return RunningQuorum.allOf(FurtherNamespaces.overview(admin));
+            return FurtherNamespaces.overview(admin).getNamespacesList().stream()
+                    .filter(RunningQuorum::shouldServe)
+                    .map(namespace -> caughtUp(namespace, lags))
+                    .toList();
         }
+    }
+
+    private static RunningQuorum caughtUp(NamespaceStatus namespace, ReplicaLags lags) {
+        List<ReplicaStatus> known =
+                namespace.getReplicasList().stream().filter(ReplicaStatus::hasLag).toList();
+        return lags.caughtUp(
+                RunningQuorum.of(namespace),
+                known.stream()
+                        .mapToLong(replica -> replica.getState().getApplied())
+                        .max()
+                        .orElse(0),
+                known.stream()
+                        .collect(Collectors.toMap(ReplicaStatus::getNode, ReplicaStatus::getLag)));
     }
 
     private static Set<Integer> members(ClusterVerdict cluster, Predicate<NodeVerdict> which) {

@@ -6,6 +6,7 @@ import io.quorate.server.placement.RunningQuorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What stopping nodes would do to the namespaces of a cluster.
@@ -14,6 +15,13 @@ import java.util.Set;
  * @param warnings the outages that waiting would not avoid
  */
 record StopVerdict(List<String> refusals, List<String> warnings) {
+
+    static final StopVerdict YES = new StopVerdict(List.of(), List.of());
+
+    StopVerdict withWarnings(List<String> further) {
+        return new StopVerdict(
+                refusals, Stream.concat(warnings.stream(), further.stream()).toList());
+    }
 
     /** For nodes that stop together. */
     static StopVerdict atOnce(List<RunningQuorum> quorums, Set<Integer> nodes) {

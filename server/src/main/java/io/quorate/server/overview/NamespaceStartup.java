@@ -3,6 +3,7 @@ package io.quorate.server.overview;
 import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.admin.v1.ReplicaStatus;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.core.CatchUpWatch;
 import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.placement.Overviews;
@@ -10,7 +11,9 @@ import io.quorate.server.placement.RunningQuorum;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -34,12 +37,11 @@ final class NamespaceStartup {
     /** How long a replica that has failed is given to get its repair from the others under way. */
     private static final long REPAIR_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
 
-    private static final long LAG_MAX = 1_000;
-
     private final NodeId self;
     private final Supplier<List<NamespaceStatus>> namespaces;
     private final BooleanSupplier hasLogProblem;
     private final LongSupplier nanoTime;
+    private final Map<String, CatchUpWatch> catchUps = new HashMap<>();
     private long startNanos;
     private boolean isOver;
 
@@ -73,9 +75,11 @@ final class NamespaceStartup {
         if (hasLogProblem.getAsBoolean() && own().findAny().isPresent()) {
             startNanos = nanoTime.getAsLong();
             isOver = false;
+            catchUps.clear();
             return Optional.of("cannot use the log of its namespaces; 'quorate status' says why");
         }
-        isOver = isOver || own().noneMatch(this::isAwaited);
+        // Each watch needs every look.
+        isOver = isOver || own().filter(this::isAwaited).toList().isEmpty();
         return isOver ? Optional.empty() : Optional.of("is starting its replicas of namespaces");
     }
 
@@ -91,12 +95,20 @@ final class NamespaceStartup {
                         .filter(each -> each.getNode() == self.value())
                         .findFirst()
                         .orElseThrow();
-        if (replica.getState().getVotes() && replica.hasLag() && replica.getLag() <= LAG_MAX) {
+        if (replica.getState().getVotes() && replica.hasLag() && hasCaughtUp(namespace, replica)) {
             return false;
         }
         long waitedNanos = nanoTime.getAsLong() - startNanos;
         return replica.getState().getProblem().isEmpty()
                 ? waitedNanos < WAIT_NANOS_MAX
                 : waitedNanos < REPAIR_NANOS_MAX && RunningQuorum.of(namespace).holds();
+    }
+
+    private boolean hasCaughtUp(NamespaceStatus namespace, ReplicaStatus replica) {
+        long applied = replica.getState().getApplied();
+        return applied
+                >= catchUps.computeIfAbsent(
+                                namespace.getEntry().getName(), name -> new CatchUpWatch())
+                        .goal(applied + replica.getLag(), nanoTime.getAsLong());
     }
 }

@@ -36,9 +36,9 @@ class NamespaceStartupTest {
     @Test
     void waitsUntilTheReplicaVotesAndHasCaughtUpButOnlyOnce() {
         assertThat(startup.problem()).isPresent();
-        own().setLag(50_000);
+        own().setLag(3).getStateBuilder().setApplied(10);
         assertThat(startup.problem()).isPresent();
-        own().setLag(3).clearState();
+        own().setLag(50_000).getStateBuilder().setVotes(false).setApplied(13);
         assertThat(startup.problem()).isPresent();
         own().getStateBuilder().setVotes(true);
         assertThat(startup.problem()).isEmpty();
