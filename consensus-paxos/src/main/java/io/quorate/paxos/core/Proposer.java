@@ -174,11 +174,14 @@ final class Proposer {
      */
     private void handOverIfDiskStalled(long now) {
         Acceptor acceptor = node.acceptor();
-        boolean isBlocked = acceptor.isBacklogged() || leadership.isFenced();
+
         Peers peers = leadership.peers();
         Configuration configuration = leadership.chosenNext().orElse(leadership.configuration());
-        if ((acceptor.isDiskHung() || (acceptor.isDiskStalled() && isBlocked))
-                && (leadership.isSettled() || !isBlocked)
+        // The learner hands a configuration on only once it is durable here.
+        boolean isBlocked =
+                acceptor.isBacklogged() || node.learner().decided() < configuration.version();
+        boolean mustLeave = acceptor.isDiskHung() || (acceptor.isDiskStalled() && isBlocked);
+        if (mustLeave
                 && peers.canElect(configuration, now, node.contactTicks())
                 && !isRemoved()
                 && !transfer.isRunning()) {

@@ -98,11 +98,11 @@ class PaxosLinksTest {
     static Stream<Arguments> mistakes() {
         return Stream.of(
                 arguments(
-                        "a leader that is fenced for a change stays",
+                        "only a backlog makes a leader hand over",
                         "ADD with LEADER_DISK_HUNG",
                         "core/Proposer",
-                        "&& !isRemoved()",
-                        "&& !leadership.isFenced()"),
+                        "if (mustLeave",
+                        "if (mustLeave && acceptor.isBacklogged()"),
                 arguments(
                         "any lag counts as caught up",
                         FALLS_BEHIND,
