@@ -15,7 +15,7 @@ import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.NodeVerdict;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.runtime.core.CatchUpWatch;
+import io.quorate.runtime.group.ContactWatch;
 import io.quorate.server.placement.RunningQuorum;
 import io.quorate.server.status.ConcernKind;
 import java.util.ArrayList;
@@ -87,13 +87,12 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
     private StopVerdict judge() throws InterruptedException {
         ReplicaLags lags = new ReplicaLags();
         StopVerdict verdict = look(lags);
-        if (!lags.behind().isEmpty() && !verdict.equals(StopVerdict.YES)) {
-            Thread.sleep(CatchUpWatch.LAG_MAX.toMillis());
+        if (lags.isAnyBehind() && !(verdict.refusals().isEmpty() && verdict.warnings().isEmpty())) {
+            Thread.sleep(ContactWatch.LAG_MAX.toMillis());
             endpoints().restartTimeout();
-            lags.clear();
             verdict = look(lags);
         }
-        return verdict.equals(StopVerdict.YES) ? verdict : verdict.withWarnings(lags.behind());
+        return verdict;
     }
 
     private StopVerdict look(ReplicaLags lags) {
@@ -120,54 +119,57 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
         Set<Integer> voters =
                 Sets.difference(
                         members(cluster, NodeVerdict::votes), Sets.union(leavers, learners));
-        RunningQuorum running =
+        // A node with a stalled disk may apply what the others decide, but helps to decide nothing.
+        Set<Integer> stalled = members(cluster, ClusterMayStopCommand::hasStalledDisk);
+        RunningQuorum ofDefault =
                 new RunningQuorum(NamespaceRouter.DEFAULT, newest.getQuorum(), voters, up);
-        RunningQuorum ofDefault = lags.caughtUp(running, newest.getDecided(), lagsOf(cluster));
+        lags.look(ofDefault, newest.getDecided(), lagsOf(cluster, stalled));
         List<RunningQuorum> quorums = new ArrayList<>(List.of(ofDefault));
-        // A drain gives each replica of a leaver to a node that runs.
-        furtherQuorums(lags).forEach(quorum -> quorums.add(quorum.withRunning(leavers)));
-        // A restart in turn waits until its node is ready, and so has caught up.
-        Set<Integer> down =
-                Sets.union(
-                        Sets.difference(members, up),
-                        Sets.difference(running.running(), ofDefault.running()));
+        for (NamespaceStatus namespace : furtherNamespaces()) {
+            RunningQuorum quorum = RunningQuorum.of(namespace);
+            lags.look(
+                    quorum,
+                    furthest(namespace),
+                    lagsOf(namespace, Sets.difference(stalled, leavers)));
+            // A drain gives each replica of a leaver to a node that runs.
+            quorums.add(quorum.withRunning(leavers));
+        }
         return isInTurn
-                ? StopVerdict.inTurn(quorums, stopping, down)
-                : StopVerdict.atOnce(quorums, Set.copyOf(stopping));
+                ? StopVerdict.inTurn(quorums, stopping, Sets.difference(members, up), lags)
+                : StopVerdict.atOnce(quorums, Set.copyOf(stopping), lags);
     }
 
-    private static Map<Integer, Long> lagsOf(ClusterVerdict cluster) {
-        return cluster.nodes().stream()
-                .filter(node -> node.lag().isPresent() && !hasStalledDisk(node))
-                .collect(Collectors.toMap(NodeVerdict::node, node -> node.lag().getAsLong()));
+    private List<NamespaceStatus> furtherNamespaces() {
+        try (KvAdmin admin = endpoints().connectAdmin()) {
+            return FurtherNamespaces.overview(admin).getNamespacesList().stream()
+                    .filter(RunningQuorum::shouldServe)
+                    .toList();
+        }
     }
 
-    /** Such a node may apply what the others decide, but helps to decide nothing. */
     private static boolean hasStalledDisk(NodeVerdict node) {
         return node.concerns().stream()
                 .anyMatch(concern -> concern.kind().equals(ConcernKind.DISK_STALLED.word()));
     }
 
-    private List<RunningQuorum> furtherQuorums(ReplicaLags lags) {
-        try (KvAdmin admin = endpoints().connectAdmin()) {
-            return FurtherNamespaces.overview(admin).getNamespacesList().stream()
-                    .filter(RunningQuorum::shouldServe)
-                    .map(namespace -> caughtUp(namespace, lags))
-                    .toList();
-        }
+    private static Map<Integer, Long> lagsOf(ClusterVerdict cluster, Set<Integer> stalled) {
+        return cluster.nodes().stream()
+                .filter(node -> node.lag().isPresent() && !stalled.contains(node.node()))
+                .collect(Collectors.toMap(NodeVerdict::node, node -> node.lag().getAsLong()));
     }
 
-    private static RunningQuorum caughtUp(NamespaceStatus namespace, ReplicaLags lags) {
-        List<ReplicaStatus> known =
-                namespace.getReplicasList().stream().filter(ReplicaStatus::hasLag).toList();
-        return lags.caughtUp(
-                RunningQuorum.of(namespace),
-                known.stream()
-                        .mapToLong(replica -> replica.getState().getApplied())
-                        .max()
-                        .orElse(0),
-                known.stream()
-                        .collect(Collectors.toMap(ReplicaStatus::getNode, ReplicaStatus::getLag)));
+    private static Map<Integer, Long> lagsOf(NamespaceStatus namespace, Set<Integer> stalled) {
+        return namespace.getReplicasList().stream()
+                .filter(replica -> replica.hasLag() && !stalled.contains(replica.getNode()))
+                .collect(Collectors.toMap(ReplicaStatus::getNode, ReplicaStatus::getLag));
+    }
+
+    private static long furthest(NamespaceStatus namespace) {
+        return namespace.getReplicasList().stream()
+                .filter(ReplicaStatus::hasLag)
+                .mapToLong(replica -> replica.getState().getApplied())
+                .max()
+                .orElse(0);
     }
 
     private static Set<Integer> members(ClusterVerdict cluster, Predicate<NodeVerdict> which) {

@@ -6,7 +6,7 @@ import io.quorate.server.placement.RunningQuorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.TreeSet;
 
 /**
  * What stopping nodes would do to the namespaces of a cluster.
@@ -16,20 +16,14 @@ import java.util.stream.Stream;
  */
 record StopVerdict(List<String> refusals, List<String> warnings) {
 
-    static final StopVerdict YES = new StopVerdict(List.of(), List.of());
-
-    StopVerdict withWarnings(List<String> further) {
-        return new StopVerdict(
-                refusals, Stream.concat(warnings.stream(), further.stream()).toList());
-    }
-
     /** For nodes that stop together. */
-    static StopVerdict atOnce(List<RunningQuorum> quorums, Set<Integer> nodes) {
+    static StopVerdict atOnce(List<RunningQuorum> quorums, Set<Integer> nodes, ReplicaLags lags) {
         List<String> refusals = new ArrayList<>();
         for (RunningQuorum quorum : quorums) {
             Set<Integer> stopping = Sets.intersection(quorum.running(), nodes);
-            if (quorum.needs(stopping)) {
-                refusals.add(need(quorum, stopping));
+            Set<Integer> behind = Sets.difference(lags.behindIn(quorum.namespace()), stopping);
+            if (without(quorum, behind).needs(stopping)) {
+                refusals.add(need(quorum, stopping, behind));
             }
         }
         return new StopVerdict(refusals, List.of());
@@ -41,27 +35,46 @@ record StopVerdict(List<String> refusals, List<String> warnings) {
      *
      * @param down the nodes that their turn brings back. It mends no replica of a node that is up
      */
-    static StopVerdict inTurn(List<RunningQuorum> quorums, List<Integer> order, Set<Integer> down) {
+    static StopVerdict inTurn(
+            List<RunningQuorum> quorums, List<Integer> order, Set<Integer> down, ReplicaLags lags) {
         List<String> refusals = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         for (RunningQuorum first : quorums) {
             RunningQuorum quorum = first;
+            Set<Integer> behind = new TreeSet<>(lags.behindIn(first.namespace()));
             for (int node : order) {
                 Set<Integer> one = Set.of(node);
+                // The next turn waits until this node is ready, and so has caught up.
+                behind.remove(node);
                 if (down.contains(node)) {
                     quorum = quorum.withRunning(one);
-                } else if (quorum.needs(one)) {
+                } else if (without(quorum, behind).needs(one)) {
                     boolean isAvoidable =
                             quorum.holds() && !quorum.withRunning(quorum.voters()).needs(one);
-                    (isAvoidable ? refusals : warnings).add(need(quorum, one));
+                    (isAvoidable ? refusals : warnings).add(need(quorum, one, behind));
                 }
             }
         }
         return new StopVerdict(refusals, warnings);
     }
 
-    private static String need(RunningQuorum quorum, Set<Integer> nodes) {
-        return "namespace %s has no quorum without node %s: %s"
-                .formatted(quorum.namespace(), Joiner.on(" and ").join(nodes), quorum.text());
+    private static RunningQuorum without(RunningQuorum quorum, Set<Integer> behind) {
+        return new RunningQuorum(
+                quorum.namespace(),
+                quorum.rule(),
+                quorum.voters(),
+                Sets.difference(quorum.running(), behind));
+    }
+
+    private static String need(RunningQuorum quorum, Set<Integer> nodes, Set<Integer> behind) {
+        return "namespace %s has no quorum without node %s: %s%s"
+                .formatted(
+                        quorum.namespace(),
+                        Joiner.on(" and ").join(nodes),
+                        quorum.text(),
+                        behind.isEmpty()
+                                ? ""
+                                : "; these have not caught up, or their disks have stalled: "
+                                        + new TreeSet<>(behind));
     }
 }

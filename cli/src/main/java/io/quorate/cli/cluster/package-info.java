@@ -9,7 +9,8 @@
  *   <li>Members: {@code MemberChangeCommand}, {@code ClusterAddCommand}, {@code
  *       ClusterReplaceCommand}, {@code ClusterResizeCommand}, {@code LearnerWait}. {@code
  *       ManagedNodes} starts and stops those of a local cluster.
- *   <li>Whether nodes may stop: {@code ClusterMayStopCommand}, {@code StopVerdict}.
+ *   <li>Whether nodes may stop: {@code ClusterMayStopCommand}, {@code StopVerdict}, {@code
+ *       ReplicaLags}.
  *   <li>The engine: {@code ClusterSwitchEngineCommand}, {@code EngineText}.
  *   <li>Backups: {@code ClusterBackupCommand}, {@code ArchiveCommand}, {@code
  *       ClusterRestoreCommand}.

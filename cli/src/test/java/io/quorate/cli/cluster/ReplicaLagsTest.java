@@ -15,13 +15,10 @@ class ReplicaLagsTest {
     @Test
     void aReplicaCountsOnceItHasWhatWasDecidedAtTheFirstLook() {
         ReplicaLags lags = new ReplicaLags();
-        assertThat(lags.caughtUp(SHOP, 100, Map.of(1, 0L, 2, 1L, 3, 50L)).running())
-                .containsExactly(1);
+        lags.look(SHOP, 100, Map.of(1, 0L, 2, 1L, 3, 50L));
+        assertThat(lags.behindIn("shop")).containsOnly(2, 3, 4);
 
-        lags.clear();
-        RunningQuorum later = lags.caughtUp(SHOP, 90_000, Map.of(1, 0L, 2, 5_000L, 3, 89_901L));
-
-        assertThat(later.running()).containsExactly(1, 2);
-        assertThat(lags.behind()).hasSize(2).first().asString().contains("node 3", "shop");
+        lags.look(SHOP, 90_000, Map.of(1, 0L, 2, 5_000L, 3, 89_901L));
+        assertThat(lags.behindIn("shop")).containsOnly(3, 4);
     }
 }

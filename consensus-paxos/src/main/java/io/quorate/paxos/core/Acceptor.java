@@ -58,6 +58,8 @@ final class Acceptor implements Records.Replay {
     /** How long records have waited since the last sync. */
     private long ticksWithoutSync;
 
+    private long lastSyncTicks;
+
     private record Unsynced(long lsn, int bytes) {}
 
     Acceptor(PaxosConfig config) {
@@ -198,6 +200,7 @@ final class Acceptor implements Records.Replay {
 
     void onDurable(long lsn) {
         check(lsn <= newestLsn, "durable before sent: record %d, newest is %d", lsn, newestLsn);
+        lastSyncTicks = lsn > durableLsn ? ticksWithoutSync : lastSyncTicks;
         durableLsn = Math.max(durableLsn, lsn);
         while (!unsynced.isEmpty() && unsynced.getFirst().lsn() <= durableLsn) {
             unsyncedBytes -= unsynced.removeFirst().bytes();
@@ -324,7 +327,8 @@ final class Acceptor implements Records.Replay {
 
     /** Whether the disk has stalled for so long that it is unlikely to be merely slow. */
     boolean isDiskHung() {
-        return ticksWithoutSync >= HUNG_TIMEOUTS * config.electionTicks();
+        return ticksWithoutSync
+                >= Math.max(HUNG_TIMEOUTS * config.electionTicks(), 2 * lastSyncTicks);
     }
 
     /**

@@ -140,9 +140,10 @@ class PaxosStalledDiskTest {
     }
 
     @Test
-    void itStaysWhileItCanPropose() {
+    void itStaysForLongerWhileItCanPropose() {
         decideWithoutOwnDisk(2);
-        assertThat(handOversWithin(10, N2, N3)).isEmpty();
+        assertThat(handOversWithin(9, N2, N3)).isEmpty();
+        assertThat(handOversWithin(2, N2, N3)).isNotEmpty();
     }
 
     @Test

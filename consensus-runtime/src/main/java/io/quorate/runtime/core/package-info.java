@@ -14,7 +14,8 @@
  *   <li>Read leases: {@link LeaderLease}, {@link LeasePromise}, {@link LeaseSettings}.
  *   <li>The log: {@link SnapshotInterval} counts the positions between snapshots. {@link LogTail}
  *       and {@link CatchUpLog} keep entries for lagging peers.
- *   <li>Membership changes: {@link VotesLeft}.
+ *   <li>Membership changes: {@link CatchUpWatch} says when a learner may vote, and {@link
+ *       VotesLeft} whether enough voters remain.
  * </ul>
  */
 @NullMarked

@@ -12,6 +12,9 @@ import java.util.function.LongSupplier;
  * watch too counts only time in which reports kept coming: at most one period for each.
  */
 public final class ContactWatch {
+    /** How far a member that has caught up may lag. */
+    public static final Duration LAG_MAX = CatchUpWatch.LAG_MAX;
+
     /** A contact may be this much older than the leader reports, even without a pause. */
     private static final long MARGIN_MILLIS = 500;
 
@@ -60,7 +63,15 @@ public final class ContactWatch {
      *
      * @param matched the last position that it has; negative if the leader does not know it
      */
-    public synchronized boolean hasCaughtUp(long ageMillis, long matched, long decided) {
-        return matched >= catchUp.goal(decided, nanoTime.getAsLong()) && !isSilent(ageMillis);
+    public boolean hasCaughtUp(long ageMillis, long matched, long decided) {
+        return matched >= goal(decided) && !isSilent(ageMillis);
+    }
+
+    /**
+     * Takes a report of the decided position, and returns the one that a member must have to count
+     * as caught up.
+     */
+    public synchronized long goal(long decided) {
+        return catchUp.goal(decided, nanoTime.getAsLong());
     }
 }

@@ -23,6 +23,7 @@ import io.quorate.runtime.backup.BackupTaker;
 import io.quorate.runtime.backup.ScheduledBackup;
 import io.quorate.runtime.database.GroupDatabase;
 import io.quorate.runtime.digest.Digests;
+import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.CallbackPool;
@@ -176,7 +177,9 @@ public final class Group implements AutoCloseable {
             engine.addListener(change);
             addConcerns(change::concerns);
         }
-        StallConcern stalls = new StallConcern();
+        StallConcern stalls =
+                new StallConcern(
+                        () -> GroupView.of(engine).generation().map(Generation::number).orElse(0));
         engine.addListener(stalls);
         addConcerns(stalls::concerns);
         TimeoutConcern timeouts = new TimeoutConcern();

@@ -6,6 +6,7 @@ import io.quorate.api.EngineListener;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.IntSupplier;
 
 /** Reports a state machine or a disk that makes no progress, until it does again. */
 final class StallConcern implements EngineListener {
@@ -14,6 +15,15 @@ final class StallConcern implements EngineListener {
     private static final String OF_DISK = "disk-stalled";
 
     private final Map<String, Concern> concerns = new ConcurrentSkipListMap<>();
+    private final IntSupplier generation;
+    private volatile int stalledIn;
+
+    /**
+     * @param generation that of the serving engine. An earlier one no longer reports its disk
+     */
+    StallConcern(IntSupplier generation) {
+        this.generation = generation;
+    }
 
     @Override
     public void onEvent(EngineEvent event) {
@@ -24,10 +34,11 @@ final class StallConcern implements EngineListener {
                             event,
                             "see in its log where it waits, and free it or restart the node");
             case APPLY_RESUMED -> concerns.remove(OF_STATE);
-            case DISK_STALLED ->
-                    raise(OF_DISK, event, "check that node's disk, or replace the node");
-            // The engine of a new generation watches its own log.
-            case DISK_RESUMED, STARTED -> concerns.remove(OF_DISK);
+            case DISK_STALLED -> {
+                stalledIn = generation.getAsInt();
+                raise(OF_DISK, event, "check that node's disk, or replace the node");
+            }
+            case DISK_RESUMED -> concerns.remove(OF_DISK);
             default -> {
                 // Other events say nothing of stalls.
             }
@@ -41,6 +52,8 @@ final class StallConcern implements EngineListener {
     }
 
     List<Concern> concerns() {
-        return List.copyOf(concerns.values());
+        return concerns.values().stream()
+                .filter(each -> !each.kind().equals(OF_DISK) || stalledIn == generation.getAsInt())
+                .toList();
     }
 }

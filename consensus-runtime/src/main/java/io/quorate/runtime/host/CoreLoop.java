@@ -428,6 +428,8 @@ final class CoreLoop<M> implements Loop<M> {
         counters.add(Count.LOG_SYNCS);
         log.durable(lsn);
         outbox.durable(log.durableLsn());
+        // A sleeping replica gets no tick.
+        disk.onElapsed(0, pipeline.decided());
         step(new Input.Durable<>(lsn));
     }
 

@@ -3,7 +3,7 @@ package io.quorate.server.overview;
 import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.admin.v1.ReplicaStatus;
 import io.quorate.api.NodeId;
-import io.quorate.runtime.core.CatchUpWatch;
+import io.quorate.runtime.group.ContactWatch;
 import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.placement.Overviews;
@@ -41,7 +41,7 @@ final class NamespaceStartup {
     private final Supplier<List<NamespaceStatus>> namespaces;
     private final BooleanSupplier hasLogProblem;
     private final LongSupplier nanoTime;
-    private final Map<String, CatchUpWatch> catchUps = new HashMap<>();
+    private final Map<String, ContactWatch> catchUps = new HashMap<>();
     private long startNanos;
     private boolean isOver;
 
@@ -108,7 +108,8 @@ final class NamespaceStartup {
         long applied = replica.getState().getApplied();
         return applied
                 >= catchUps.computeIfAbsent(
-                                namespace.getEntry().getName(), name -> new CatchUpWatch())
-                        .goal(applied + replica.getLag(), nanoTime.getAsLong());
+                                namespace.getEntry().getName(),
+                                name -> new ContactWatch(nanoTime, ContactWatch.LAG_MAX))
+                        .goal(applied + replica.getLag());
     }
 }

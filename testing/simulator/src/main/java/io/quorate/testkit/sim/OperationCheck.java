@@ -1,10 +1,10 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.Member;
 import io.quorate.api.support.FutureFailure;
-import io.quorate.runtime.peer.PeerCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,7 +131,9 @@ final class OperationCheck {
         return admin.changeEngine(cluster.engines().otherEngine(), Map.of())
                 .exceptionallyCompose(
                         failure ->
-                                PeerCalls.errorOf(failure) instanceof ConsensusError.Invalid refusal
+                                FutureFailure.of(failure) instanceof ConsensusException known
+                                                && known.error()
+                                                        instanceof ConsensusError.Invalid refusal
                                                 && refusal.message()
                                                         .contains("node " + afflicted.id())
                                         ? CompletableFuture.completedStage(null)
