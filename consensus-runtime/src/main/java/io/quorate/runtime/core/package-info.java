@@ -14,7 +14,7 @@
  *   <li>Read leases: {@link LeaderLease}, {@link LeasePromise}, {@link LeaseSettings}.
  *   <li>The log: {@link SnapshotInterval} counts the positions between snapshots. {@link LogTail}
  *       and {@link CatchUpLog} keep entries for lagging peers.
- *   <li>Membership changes: {@link CatchUpWatch} says when a learner may vote, and {@link
+ *   <li>Membership changes: {@link CatchUpWatch} says when a new member has caught up, and {@link
  *       VotesLeft} whether enough voters remain.
  * </ul>
  */

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
@@ -144,19 +145,46 @@ final class ForwardedOperations implements Operations {
             Method<Q, A> method,
             Q request,
             Class<? extends ConsensusError> retried) {
-        return calls.call(leader, method.topic, method.request.encode(request), method.timeout)
-                .handle(
-                        (answer, failure) -> {
-                            if (failure == null) {
-                                return Optional.of(method.answer.decode(answer));
+        CompletableFuture<Bytes> call =
+                calls.call(leader, method.topic, method.request.encode(request), method.timeout);
+        if (method.topic.equals(CHANGE_MEMBERS.topic)) {
+            giveUpOnceReplaced(leader, call);
+        }
+        return call.handle(
+                (answer, failure) -> {
+                    if (failure == null) {
+                        return Optional.of(method.answer.decode(answer));
+                    }
+                    ConsensusError error = PeerCalls.errorOf(failure);
+                    if (error instanceof ConsensusError.NotLeader || retried.isInstance(error)) {
+                        return Optional.empty();
+                    }
+                    throw error.asException();
+                });
+    }
+
+    /** A leader that has handed over because of its disk may never learn the outcome. */
+    private void giveUpOnceReplaced(NodeId leader, CompletableFuture<Bytes> call) {
+        AtomicLong ledNanos = new AtomicLong();
+        CompletableFuture<Boolean> replaced =
+                polls.until(
+                        waitedNanos -> {
+                            if (engine.status().leader().orElse(leader).equals(leader)) {
+                                ledNanos.set(waitedNanos);
                             }
-                            ConsensusError error = PeerCalls.errorOf(failure);
-                            if (error instanceof ConsensusError.NotLeader
-                                    || retried.isInstance(error)) {
-                                return Optional.empty();
-                            }
-                            throw error.asException();
+                            return Optional.of(true)
+                                    .filter(
+                                            any ->
+                                                    waitedNanos - ledNanos.get()
+                                                            > VIEW_TIMEOUT.toNanos());
                         });
+        replaced.thenRun(
+                () ->
+                        call.completeExceptionally(
+                                new ConsensusError.LeadershipLost(
+                                                "node " + leader + " no longer leads")
+                                        .asException()));
+        call.whenComplete((answer, failure) -> replaced.cancel(false));
     }
 
     private ConsensusException noLeader() {

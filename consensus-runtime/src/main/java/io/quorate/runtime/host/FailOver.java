@@ -111,7 +111,7 @@ final class FailOver<M> {
         return order;
     }
 
-    /** A turn lasts for an election among the nearest voters, since no candidate waits for more. */
+    /** A turn lasts for an election among the nearest voters, since none needs more. */
     private long turnTicks(List<NodeId> voters, List<NodeId> others) {
         QuorumRule rule = QuorumRule.orMajority(core.quorum(), voters);
         Set<NodeId> near = new HashSet<>(Set.of(context.self()));

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Engines take each other's place in simulated worlds, under all faults. */
 @Tag("slow")
@@ -65,6 +66,22 @@ class ChangingEnginesTest {
     @ParameterizedTest
     @EnumSource
     void aChangeEndsOrIsRefusedUnderALastingCondition(LastingCondition condition) {
+        withDefaults(condition.ordinal() % 2 == 0)
+                .operating(GroupOperation.CHANGE_ENGINE, condition)
+                .check(1, 2);
+    }
+
+    /** Here a leader confirms a change of the members only once it has applied it. */
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLeaderWithAHungDiskIsReplaced(boolean isRaftFirst) {
+        withDefaults(isRaftFirst)
+                .operating(GroupOperation.REPLACE, LastingCondition.LEADER_DISK_HUNG)
+                .check(1, 3);
+    }
+
+    private static Simulation<?> withDefaults(boolean isRaftFirst) {
         SimOptions options =
                 SimOptions.DEFAULT
                         .withFaults(Set.of(Fault.LOSS, Fault.CRASH))
@@ -72,16 +89,13 @@ class ChangingEnginesTest {
                         .withSegmentBytes(1 << 20);
         Simulation<?> raft = RaftSimulation.withDefaults(options);
         Simulation<?> paxos = PaxosSimulation.withDefaults(options);
-        boolean isRaftFirst = condition.ordinal() % 2 == 0;
+
         EngineChanges changes =
                 new EngineChanges(isRaftFirst ? "raft" : "paxos")
                         .withoutRequests()
                         .and(Providers.engines().named("raft"), raft)
                         .and(Providers.engines().named("paxos"), paxos);
 
-        (isRaftFirst ? raft : paxos)
-                .changing(changes)
-                .operating(GroupOperation.CHANGE_ENGINE, condition)
-                .check(1, 2);
+        return (isRaftFirst ? raft : paxos).changing(changes);
     }
 }
