@@ -148,6 +148,7 @@ final class RecordedServer {
                 "verify",
                 folder.resolve("backups").toString(),
                 "--identity=" + folder.resolve("backup.key"),
+                "--max-age=36500d",
                 "--namespace=" + namespace);
     }
 

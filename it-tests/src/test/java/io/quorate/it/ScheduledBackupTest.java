@@ -86,7 +86,7 @@ class ScheduledBackupTest {
 
         assertThat(cluster("backup", "list", store, "--identity", key, "--commands").out())
                 .contains("mistake");
-        done("backup", "verify", store, "--identity", key);
+        done("backup", "verify", store, "--identity", key, "--max-age=1h");
         try (ReplicaGroup group =
                 new ReplicaGroup(directory.resolve("new"), "raft", "inmemory", any -> any)) {
             // One command for each folder, as on three machines.
@@ -196,7 +196,7 @@ class ScheduledBackupTest {
             samples.resolve("0.4.0"), "--identity", samples.resolve("sample-identity.txt")
         };
 
-        assertThat(cluster("backup", "verify", store).out())
+        assertThat(cluster("backup", "verify", store, "--max-age=36500d").out())
                 .contains(
                         "compared 3 digests",
                         "c0624bc3d3b1ea5134dc5d974a7196cda12e2077b40fa38d9b730cb4fd3e7825",

@@ -1,5 +1,6 @@
 package io.quorate.cli.backup;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.backup.archive.Archive;
@@ -15,22 +16,43 @@ import io.quorate.server.backup.NamespaceArchive;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Verifies the archives of a cluster's namespaces. A damaged one does not hide the others. */
-public record Verification(ArchiveOptions options, Optional<RestorePoint> since, PrintWriter err) {
+/**
+ * Verifies the archives of a cluster's namespaces. A damaged one does not hide the others.
+ *
+ * @param ageMax an archive that ends longer ago is stale
+ */
+public record Verification(
+        ArchiveOptions options, Optional<RestorePoint> since, Duration ageMax, PrintWriter err) {
 
     /** Without a heartbeat for so long, no node is about to upload the end of a log. */
     private static final long SILENCE_MILLIS = 60_000;
+
+    /** How long after a heartbeat the writes that it announces are waited for. */
+    private static final long UPLOAD_MILLIS = 5_000;
+
+    private static final Duration POLL = Duration.ofSeconds(1);
 
     /**
      * What one archive has shown.
      *
      * @param ranges none if nothing can be restored
+     * @param staleness why the archive is too old; empty if it is not
      */
-    public record Result(ArchiveId id, Verifier.Report report, List<Coverage.Range> ranges) {
+    public record Result(
+            ArchiveId id,
+            Verifier.Report report,
+            List<Coverage.Range> ranges,
+            Optional<String> staleness) {
+        public boolean isGood() {
+            return report.isIntact() && staleness.isEmpty();
+        }
+
         public String namespace() {
             return NamespaceArchive.of(id)
                     .map(NamespaceArchive::name)
@@ -40,27 +62,54 @@ public record Verification(ArchiveOptions options, Optional<RestorePoint> since,
 
     public Result of(Archive archive) throws IOException {
         // First, so that the log of a running cluster has time to get there.
+        Instant begin = Instant.now();
         Optional<Heartbeat> heartbeat = Heartbeat.lastOf(archive);
         Verifier.Report report;
         try (OpenArchive open = options.open(archive, err)) {
             report = open.verify(since);
         }
-        Coverage coverage = Coverage.of(archive, SnapshotSurvey.of(archive));
-        long end =
-                coverage.ranges().stream().mapToLong(Coverage.Range::lastPosition).max().orElse(0);
-        if (report.isIntact() && heartbeat.isPresent() && heartbeat.get().position() > end) {
-            String gap =
-                    "%s ends at position %s, but was written up to %s"
-                            .formatted(archive.id(), end, heartbeat.get().position());
-            if (heartbeat.get().stored() > end) {
-                report = report.withGap(gap + "; the store has lost objects that it had");
-            } else if (System.currentTimeMillis() - heartbeat.get().timeMillis() > SILENCE_MILLIS) {
-                report = report.withGap(gap);
-            } else {
-                Warning.print(err, gap + "; a running cluster may still upload the rest");
-            }
+        Coverage coverage = coverageAfterUpload(archive, heartbeat);
+        Freshness freshness = Freshness.of(coverage, heartbeat);
+        if (!report.isIntact()) {
+            return new Result(archive.id(), report, coverage.ranges(), Optional.empty());
         }
-        return new Result(archive.id(), report, coverage.ranges());
+        if (freshness.isBehind()) {
+            report = withMissingEnd(report, heartbeat.orElseThrow(), freshness.position(), begin);
+        }
+        return new Result(
+                archive.id(), report, coverage.ranges(), freshness.staleness(begin, ageMax));
+    }
+
+    /** The first write after an idle time makes an archive look old until it is uploaded. */
+    private Coverage coverageAfterUpload(Archive archive, Optional<Heartbeat> heartbeat)
+            throws IOException {
+        while (true) {
+            Coverage coverage = Coverage.of(archive, SnapshotSurvey.of(archive));
+            Freshness freshness = Freshness.of(coverage, heartbeat);
+            Instant now = Instant.now();
+            if (!freshness.isBehind()
+                    || freshness.staleness(now, ageMax).isEmpty()
+                    || Math.abs(now.toEpochMilli() - heartbeat.orElseThrow().timeMillis())
+                            > UPLOAD_MILLIS) {
+                return coverage;
+            }
+            Uninterruptibles.sleepUninterruptibly(POLL);
+        }
+    }
+
+    private Verifier.Report withMissingEnd(
+            Verifier.Report report, Heartbeat heartbeat, long end, Instant readAt) {
+        String gap =
+                "%s ends at position %s, but was written up to %s"
+                        .formatted(heartbeat.archive(), end, heartbeat.position());
+        if (heartbeat.stored() > end) {
+            return report.withGap(gap + "; the store has lost objects that it had");
+        }
+        if (readAt.toEpochMilli() - heartbeat.timeMillis() > SILENCE_MILLIS) {
+            return report.withGap(gap);
+        }
+        Warning.print(err, gap + "; a running cluster may still upload the rest");
+        return report;
     }
 
     /** {@code default} first; then each namespace of its catalog, and those that are newer. */
@@ -79,6 +128,7 @@ public record Verification(ArchiveOptions options, Optional<RestorePoint> since,
                                 point ->
                                         point.equals(RestorePoint.LATEST)
                                                 || point instanceof RestorePoint.Time),
+                        ageMax,
                         err);
         ClusterArchives cluster = catalogOf(ofDefault, first);
         for (Namespace entry : cluster.namespaces()) {
@@ -130,6 +180,7 @@ public record Verification(ArchiveOptions options, Optional<RestorePoint> since,
         return new Result(
                 archive.id(),
                 new Verifier.Report(0, 0, 0, 0, Optional.empty(), List.of(), problems),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 }

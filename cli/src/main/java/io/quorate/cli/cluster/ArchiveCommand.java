@@ -39,6 +39,11 @@ abstract class ArchiveCommand extends BaseCommand {
         return options.store(location, config);
     }
 
+    /** What {@link #store} has read. */
+    final Optional<Config> config() {
+        return config;
+    }
+
     /** The one archive that is meant. A store that only the config names is its cluster's. */
     final Archive archiveIn(BackupStore store, @Nullable String location) throws IOException {
         String own =

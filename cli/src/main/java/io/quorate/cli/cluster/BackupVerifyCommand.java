@@ -14,14 +14,18 @@ import io.quorate.cli.backup.Verification;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.GivenOptions;
+import io.quorate.cli.command.OptionValues;
+import io.quorate.cli.command.TypedName;
 import io.quorate.cli.command.Uses;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.RestorePoint;
+import io.quorate.server.config.BackupConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +38,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         description = {
-            "Proves that scheduled backups can be restored. It exits with 1, and names each object that is missing, cut or changed, and each gap.",
+            "Proves that scheduled backups can be restored. It exits with 1, and names each object that is missing, cut or changed, and each gap. It also fails for stale backups, which may lack recent writes.",
             "It reads every object, restores the oldest snapshot into a scratch folder, and replays the log. On the way it compares"
                     + " the digest of that state with each later snapshot, and with digests of the running cluster.",
             "It covers every namespace of the cluster, unless --namespace names one.",
@@ -44,9 +48,15 @@ import picocli.CommandLine.Parameters;
             "  quorate cluster backup verify --config quorate.toml --identity backup.key",
             "  quorate cluster backup verify s3://backups/shop --identity backup.key --json",
             "  quorate cluster backup verify backups --identity backup.key --since latest",
+            "  quorate cluster backup verify old-backups --identity backup.key --max-age 365d",
             "  quorate cluster backup verify monday.backup"
         })
 final class BackupVerifyCommand extends ArchiveCommand {
+    private static final String MAX_AGE = "--max-age";
+
+    /** Many heartbeats, and room for the clocks of two machines to differ. */
+    private static final Duration DELAY_MAX = Duration.ofMinutes(1);
+
     @Parameters(
             paramLabel = "STORE",
             arity = "0..1",
@@ -62,6 +72,13 @@ final class BackupVerifyCommand extends ArchiveCommand {
                     "Only what is needed from this time or position on; 'latest' begins at the newest snapshot. A position holds only for default, or the one --namespace.")
     private @Nullable RestorePoint since;
 
+    @Option(
+            names = MAX_AGE,
+            paramLabel = "TIME",
+            description =
+                    "Backups that end longer ago are stale (default: 1m, plus twice the backup.log_interval of --config).")
+    private @Nullable String maxAge;
+
     @Override
     public Integer call() throws IOException {
         if (location != null && BackupInput.isFile(location)) {
@@ -69,13 +86,14 @@ final class BackupVerifyCommand extends ArchiveCommand {
                     .refuse(
                             "is for scheduled backups, not for a file",
                             "--since",
+                            MAX_AGE,
                             ArchiveOptions.OF);
             return verifyFile(location);
         }
         try (BackupStore store = store(location)) {
             Archive archive = archiveIn(store, location);
             Verification verification =
-                    new Verification(options, Optional.ofNullable(since), err());
+                    new Verification(options, Optional.ofNullable(since), ageMax(), err());
             boolean isNarrowed =
                     namespace().isPresent() || GivenOptions.of(spec).has(Uses.NAMESPACE);
             List<Verification.Result> results =
@@ -87,6 +105,15 @@ final class BackupVerifyCommand extends ArchiveCommand {
             report(json(results, leftOut), () -> print(results, leftOut));
             return faulty(results).isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
         }
+    }
+
+    private Duration ageMax() {
+        if (maxAge != null) {
+            return OptionValues.time(MAX_AGE, maxAge);
+        }
+        return DELAY_MAX.plus(
+                config().map(read -> BackupConfig.logInterval(read.values()).multipliedBy(2))
+                        .orElse(Duration.ZERO));
     }
 
     private int verifyFile(String name) throws IOException {
@@ -128,7 +155,7 @@ final class BackupVerifyCommand extends ArchiveCommand {
 
     private static List<String> faulty(List<Verification.Result> results) {
         return results.stream()
-                .filter(result -> !result.report().isIntact())
+                .filter(result -> !result.isGood())
                 .map(Verification.Result::namespace)
                 .toList();
     }
@@ -142,7 +169,7 @@ final class BackupVerifyCommand extends ArchiveCommand {
                                 .skip(1)
                                 .map(
                                         each ->
-                                                json(each, each.report().isIntact())
+                                                json(each, each.isGood())
                                                         .put("name", each.namespace()))
                                 .toList())
                 .put("leftOut", leftOut);
@@ -162,6 +189,7 @@ final class BackupVerifyCommand extends ArchiveCommand {
                                 result.ranges().stream().map(BackupListCommand::json).toList())
                         .put("gaps", report.gaps())
                         .put("problems", report.problems());
+        result.staleness().ifPresent(why -> json.put("stale", why));
         report.digest()
                 .ifPresent(digest -> json.put("position", report.position()).put("digest", digest));
         return json;
@@ -189,6 +217,13 @@ final class BackupVerifyCommand extends ArchiveCommand {
             out().printf(
                             "FAILED for %s of %s namespaces: %s%n",
                             faulty.size(), results.size(), String.join(", ", faulty));
+        }
+        if (results.stream().anyMatch(result -> result.staleness().isPresent())) {
+            out().println(
+                            TypedName.in(
+                                    "Stale backups can be restored. If the cluster runs, 'quorate status' says why its uploads fail; if their age is expected, raise "
+                                            + MAX_AGE
+                                            + "."));
         }
     }
 
@@ -223,5 +258,6 @@ final class BackupVerifyCommand extends ArchiveCommand {
             report.problems().forEach(problem -> out().println("  " + problem));
         }
         report.gaps().forEach(gap -> out().println("  " + gap));
+        result.staleness().ifPresent(why -> out().println("STALE: " + why));
     }
 }

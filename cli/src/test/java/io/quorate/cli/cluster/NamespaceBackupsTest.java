@@ -143,7 +143,7 @@ class NamespaceBackupsTest {
         assertThat(
                         succeeded(
                                         offline(
-                                                "cluster backup verify STORE --identity KEY --namespace before"))
+                                                "cluster backup verify STORE --identity KEY --namespace before --max-age 1h"))
                                 .out())
                 .contains("intact");
         succeeded(
@@ -194,7 +194,7 @@ class NamespaceBackupsTest {
             Files.delete(log);
             awaitStatus("up to date");
         }
-        String verify = "cluster backup verify STORE --identity KEY --since latest";
+        String verify = "cluster backup verify STORE --identity KEY --since latest --max-age 1h";
         assertThat(succeeded(offline(verify)).out())
                 .contains("namespace shop", "namespace jobs", "intact");
         assertThat(

@@ -177,7 +177,7 @@ class ScheduledBackupsTest {
                 .containsOnlyOnce("restorable from");
         assertThat(succeeded(Cli.run("cluster", "backup", "list", store)).out())
                 .contains("--identity lists them");
-        assertThat(succeeded(backup("verify", "--json")).json())
+        assertThat(succeeded(backup("verify", "--json", "--max-age=1h")).json())
                 .containsEntry("intact", true)
                 .containsKey("digest");
 

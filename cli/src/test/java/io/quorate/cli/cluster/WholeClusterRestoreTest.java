@@ -236,7 +236,7 @@ class WholeClusterRestoreTest {
 
     private Cli verify(String cluster) {
         return Cli.run(
-                "cluster backup verify %s/store --identity %s/key --of %s"
+                "cluster backup verify %s/store --identity %s/key --of %s --max-age 1d"
                         .formatted(directory, shared, cluster)
                         .split(" "));
     }
@@ -248,6 +248,25 @@ class WholeClusterRestoreTest {
         Cli verified = verify("old");
         assertThat(verified.exit()).isEqualTo(1);
         assertThat(verified.out()).contains("has lost objects", "1 of 4 namespaces: shop");
+    }
+
+    @Test
+    void staleBackupsFailTheVerificationAndAreStillFetched() {
+        String store = "%s/store --identity %s/key".formatted(directory, shared);
+        String verify = "cluster backup verify " + store + " --max-age 1ms";
+        Cli stale = Cli.run(verify.split(" "));
+        assertThat(stale.exit()).isEqualTo(1);
+        assertThat(stale.out())
+                .contains("STALE", "no later sign", "4 of 4 namespaces", "--max-age")
+                .doesNotContain("intact");
+        assertThat(Cli.run((verify + " --json").split(" ")).json())
+                .containsEntry("intact", false)
+                .containsKey("stale");
+        succeeded(
+                Cli.run(
+                        "cluster backup fetch %s %s/file --at latest"
+                                .formatted(store, directory)
+                                .split(" ")));
     }
 
     @Test

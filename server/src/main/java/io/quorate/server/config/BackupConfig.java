@@ -7,6 +7,7 @@ import io.quorate.backup.schedule.SchedulerProvider;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSchedulerProvider;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,11 @@ public final class BackupConfig {
                 .map(key -> values.getOrDefault(PREFIX + key, ""))
                 .filter(location -> !location.isEmpty())
                 .findFirst();
+    }
+
+    /** The time between two uploads of the log. */
+    public static Duration logInterval(Map<String, String> values) {
+        return Settings.of(PROVIDER, given(values)).duration("log_interval");
     }
 
     /** The table's values, by their keys without the prefix. */
