@@ -126,6 +126,18 @@ class UserCommandsTest {
     }
 
     @Test
+    void theLastOperatorStaysUntilThereIsAnother() {
+        done("user add ops --role admin --save @ops.token");
+        done("user require-login on");
+        for (String change :
+                List.of("remove ops", "change ops --disable", "revoke ops --role admin")) {
+            refused("user " + change + " --token-file @ops.token", 1, "would leave no operator");
+        }
+        done("user add next --role admin --token-file @ops.token");
+        done("user remove ops --token-file @ops.token");
+    }
+
+    @Test
     void aLesserRoleLeavesAnAdminConfined() {
         addConfinedRoot();
 

@@ -1,6 +1,7 @@
 package io.quorate.admin.access;
 
 import io.quorate.admin.wire.CertificateOwner;
+import io.quorate.admin.wire.Role;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,6 +52,17 @@ public final class Users implements UserLookup {
         return Stream.concat(tokens.getOrDefault(name, List.of()).stream(), certificates.stream())
                 .map(Credential::user)
                 .anyMatch(user -> user.name().equals(name) && user.namespace().equals(namespace));
+    }
+
+    /** Whether a line without a namespace gives the role {@code admin}, and has not expired. */
+    public boolean hasAdmin(Instant now) {
+        Stream<Credential.ByToken> valid =
+                tokens.values().stream()
+                        .flatMap(List::stream)
+                        .filter(line -> !line.hasExpired(now));
+        return Stream.<Credential>concat(valid, certificates.stream())
+                .map(Credential::user)
+                .anyMatch(user -> user.role() == Role.ADMIN && user.namespace().isEmpty());
     }
 
     /** Finds a caller by the lines without a namespace. */

@@ -47,7 +47,9 @@ public final class NodeAccess implements AccessControl, NodeService {
         this.callers = scope.callers(credentials.users(), stored);
         this.audit = audit;
         this.logins = threads.logins();
-        this.updates = new UserUpdates(stored, callers, audit, threads);
+        this.updates =
+                new UserUpdates(
+                        stored, callers, () -> LastOperator.at(credentials), audit, threads);
         this.notice =
                 scope instanceof UserScope.Further further
                         ? Optional.of(new LoginNotice(further.entry(), stored, further.scheduler()))

@@ -27,6 +27,7 @@ final class UserUpdates {
 
     private final StoredUsers stored;
     private final CallerLookup callers;
+    private final Supplier<LastOperator> lastOperator;
     private final NodeAudit audit;
     private final UserThreads threads;
     private final Turns turns = new Turns();
@@ -38,9 +39,15 @@ final class UserUpdates {
 
     private volatile boolean isStopped;
 
-    UserUpdates(StoredUsers stored, CallerLookup callers, NodeAudit audit, UserThreads threads) {
+    UserUpdates(
+            StoredUsers stored,
+            CallerLookup callers,
+            Supplier<LastOperator> lastOperator,
+            NodeAudit audit,
+            UserThreads threads) {
         this.stored = stored;
         this.callers = callers;
+        this.lastOperator = lastOperator;
         this.audit = audit;
         this.threads = threads;
     }
@@ -75,9 +82,13 @@ final class UserUpdates {
                     edit.accept(editor);
                     UserTable after = editor.table();
                     requireNewNamesAreFree(before, after);
-                    return Confinement.holdsFor(who.user(), before, callers)
-                            ? Confinement.apply(before, after)
-                            : after;
+                    if (Confinement.holdsFor(who.user(), before, callers)) {
+                        after = Confinement.apply(before, after);
+                    }
+                    if (callers.namespace().isEmpty()) {
+                        lastOperator.get().requireKept(before, after);
+                    }
+                    return after;
                 };
         return callers.namespace().isPresent() ? threads.updateBriefly(step) : threads.update(step);
     }

@@ -7,8 +7,8 @@
  *
  * <ul>
  *   <li>The stored users: {@link UsersProgram} stores them, {@code UserUpdates} changes them within
- *       their {@code Confinement}, and {@link UserIndex} looks them up. {@link CurrentUsers} brings
- *       a node's copy up to date.
+ *       their {@code Confinement}, keeping a {@code LastOperator}, and {@link UserIndex} looks them
+ *       up. {@link CurrentUsers} brings a node's copy up to date.
  *   <li>Which namespace a client belongs to: {@link NamespaceLookup}, {@code CredentialPrefixes}.
  *       {@code LoginNotice} tells all nodes when to refuse unknown names.
  *   <li>Threads: {@code UserThreads}, {@code Turns}.

@@ -271,7 +271,7 @@ class StoredUsersTest {
                     1,
                     null,
                     editor -> {
-                        editor.removeUser("ops");
+                        editor.put(user("ops", KvToken.of("ops.lost")).setRole("admin").build());
                         editor.setLoginRequired(true);
                     });
             KvToken rescue = KvToken.of(TokenText.make("rescue"));

@@ -48,6 +48,11 @@ class NamespaceUsersTest {
                 .toCompletableFuture();
     }
 
+    private static void requireLogin(UserEditor editor) {
+        editor.put(UserEditor.newUser("ops").setRole("admin").setAnyPassword(true).build());
+        editor.setLoginRequired(true);
+    }
+
     private static String logIn(AccessControl access, String user, String password) {
         KvToken token =
                 access.logIn(WHO, CALLER, user, Bytes.utf8(password)).toCompletableFuture().join();
@@ -107,7 +112,7 @@ class NamespaceUsersTest {
                     .replica(1, "default")
                     .gate()
                     .access()
-                    .changeUsers(WHO, editor -> editor.setLoginRequired(true))
+                    .changeUsers(WHO, NamespaceUsersTest::requireLogin)
                     .toCompletableFuture()
                     .join();
             Path saved = nodes.node(1).config().dataDirectory().resolve(SavedUsersRevision.FILE);

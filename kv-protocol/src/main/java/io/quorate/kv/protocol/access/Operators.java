@@ -18,6 +18,14 @@ public final class Operators {
 
     /** Whether only this user can make others operators, not counting a users file. */
     public static boolean isLastAdmin(UserTable table, String name) {
+        return admins(table).stream().map(StoredUser::getName).toList().equals(List.of(name));
+    }
+
+    /**
+     * The enabled operators with the role {@code admin}. The user {@code default} counts before it
+     * is stored too.
+     */
+    public static List<StoredUser> admins(UserTable table) {
         List<StoredUser> users = new ArrayList<>(table.getUsersList());
         if (!table.getLoginRequired()
                 && new UserEditor(table).user(AccessControl.DEFAULT_USER).isEmpty()) {
@@ -25,10 +33,7 @@ public final class Operators {
         }
         return users.stream()
                 .filter(user -> !user.getDisabled())
-                .map(user -> Rights.of(user, List.of()))
-                .filter(rights -> rights.isOperator() && rights.has(KvRole.ADMIN))
-                .map(Rights::user)
-                .toList()
-                .equals(List.of(name));
+                .filter(user -> includes(user) && Rights.of(user, List.of()).has(KvRole.ADMIN))
+                .toList();
     }
 }
