@@ -559,6 +559,8 @@ struct StatusReply {
   // In a further namespace: the size of its keys and values, and its quota, which is 0 for none.
   151: i64 namespace_bytes
   152: i64 quota_bytes
+  // Whether the node knows of no namespace besides default. Nodes up to 0.5.0 never set it.
+  159: bool only_namespace
   // Whether the digest is of the requested position. It is then the SHA-256 of the state as a
   // snapshot, and compares only with others of that kind.
   160: bool digest_of_snapshot

@@ -24,15 +24,14 @@ import java.util.Set;
  *
  * @param namespaces those that should serve, by name
  * @param leftOut a phrase for each omission
- * @param hasFailed whether the cluster should have listed them, and has not
  */
-record CheckScope(List<NamespaceStatus> namespaces, List<String> leftOut, boolean hasFailed) {
-    static final CheckScope NONE = new CheckScope(List.of(), List.of(), false);
+record CheckScope(List<NamespaceStatus> namespaces, List<String> leftOut) {
+    static final CheckScope NONE = new CheckScope(List.of(), List.of());
     static final CheckScope DENIED =
             new CheckScope(
                     List.of(),
-                    List.of("any other namespaces, since this caller may not list them"),
-                    false);
+                    List.of(
+                            "any other namespaces, since this caller may not list them; --namespace names a single one"));
 
     private static final Set<String> DENIALS =
             Set.of(
@@ -47,7 +46,10 @@ record CheckScope(List<NamespaceStatus> namespaces, List<String> leftOut, boolea
         // With server.admin = "local", only a given endpoint may answer.
         List<String> given =
                 servers.stream().filter(endpoints.target().endpoints()::contains).toList();
-        return servers.isEmpty() ? NONE : of(endpoints, given.isEmpty() ? servers : given);
+        CheckScope scope =
+                servers.isEmpty() ? NONE : of(endpoints, given.isEmpty() ? servers : given);
+        boolean isAlone = replies.values().stream().allMatch(StatusReply::getOnlyNamespace);
+        return scope.equals(DENIED) && isAlone ? NONE : scope;
     }
 
     private static boolean hasCatalog(StatusReply reply) {
@@ -70,8 +72,7 @@ record CheckScope(List<NamespaceStatus> namespaces, List<String> leftOut, boolea
                             List.of(),
                             List.of(
                                     "any other namespaces, since they cannot be listed: "
-                                            + e.getMessage()),
-                            true);
+                                            + e.getMessage()));
         }
     }
 
@@ -90,8 +91,11 @@ record CheckScope(List<NamespaceStatus> namespaces, List<String> leftOut, boolea
                                                 + " ("
                                                 + each.getState()
                                                 + ")")
-                        .toList(),
-                false);
+                        .toList());
+    }
+
+    boolean isComplete() {
+        return leftOut.isEmpty();
     }
 
     /** A copy of a config with other endpoints. */

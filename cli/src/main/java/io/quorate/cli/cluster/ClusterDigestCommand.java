@@ -29,7 +29,7 @@ import picocli.CommandLine.Command;
         name = "digest",
         description = {
             "Compares digests of the nodes' complete states, in every namespace unless --namespace names one.",
-            "The nodes take them at the same position of the log, also while clients write. Exit code 1 if states differ, or could not be compared."
+            "The nodes take them at the same position of the log, also while clients write. Exit code 1 if states differ, or could not be compared, or if a namespace was left out."
         },
         footer = {"  quorate cluster digest", "  quorate cluster digest --timeout 60 --json"})
 final class ClusterDigestCommand extends ClusterCommand {
@@ -138,7 +138,7 @@ final class ClusterDigestCommand extends ClusterCommand {
                 all.values().stream()
                         .map(DigestRounds::verdict)
                         .reduce(
-                                scope.hasFailed() ? Verdict.OPEN : Verdict.EQUAL,
+                                scope.isComplete() ? Verdict.EQUAL : Verdict.OPEN,
                                 BinaryOperator.maxBy(Comparator.<Verdict>naturalOrder()));
         List<Json> results = new ArrayList<>();
         all.forEach(
@@ -159,6 +159,10 @@ final class ClusterDigestCommand extends ClusterCommand {
         scope.printLeftOut(out());
         Set<String> names =
                 Maps.filterValues(all, nodes -> DigestRounds.verdict(nodes) == worst).keySet();
+        if (names.isEmpty()) {
+            out().println("not all namespaces could be compared");
+            return;
+        }
         String where =
                 worst == Verdict.EQUAL ? names.size() + " namespaces" : String.join(", ", names);
         out().println(worst.sentence + (all.size() > 1 ? " (in " + where + ")" : ""));

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
         description = {
             "Makes nodes take snapshots of their state, so that older parts of their logs can"
                     + " be deleted.",
-            "It covers every namespace, unless --namespace names one. Exit code 1 if one of them could not."
+            "It covers every namespace, unless --namespace names one. Exit code 1 if one of them could not, or was left out."
         },
         footer = {"  quorate cluster snapshot", "  quorate cluster snapshot --node 2 --json"})
 final class ClusterSnapshotCommand extends ClusterCommand {
@@ -73,7 +73,7 @@ final class ClusterSnapshotCommand extends ClusterCommand {
         List<Json> results = new ArrayList<>();
         all.forEach((name, outcomes) -> results.add(json(outcomes).put("name", name)));
         report(scope.addTo(json(first), results), () -> print(all, scope));
-        return scope.hasFailed()
+        return !scope.isComplete()
                         || all.values().stream().flatMap(List::stream).anyMatch(Outcome::hasFailed)
                 ? ExitCode.FAILED
                 : ExitCode.DONE;

@@ -23,6 +23,8 @@ import java.util.function.UnaryOperator;
 record DigestRounds(
         Endpoints endpoints, UnaryOperator<KvClientConfig> scope, Map<String, String> silent) {
     private static final int ATTEMPTS_MAX = 5;
+    private static final String UNASKED =
+            "no known address leads to it; add its own to --endpoints";
 
     /** How long the growth of the log is measured. */
     private static final long SAMPLE_MILLIS = 250;
@@ -103,7 +105,7 @@ record DigestRounds(
     }
 
     /** A node whose replica does not run relays the call, and so replies without an error. */
-    private static NodeReplies withMissingReplicas(NodeReplies nodes) {
+    static NodeReplies withMissingReplicas(NodeReplies nodes) {
         if (nodes.replies().values().stream()
                 .anyMatch(reply -> !reply.getNamespaceName().isEmpty())) {
             nodes.missingMembers()
@@ -111,6 +113,7 @@ record DigestRounds(
                             endpoint ->
                                     nodes.failures().putIfAbsent(endpoint, NodeReplies.NO_REPLICA));
         }
+        nodes.unaskedMembers().forEach(node -> nodes.failures().put("node " + node, UNASKED));
         return nodes;
     }
 

@@ -85,6 +85,20 @@ public record NodeReplies(
         return routes;
     }
 
+    /** The members without a reply or a failure: their address is unknown, or leads elsewhere. */
+    Set<Integer> unaskedMembers() {
+        Set<Integer> unasked = new TreeSet<>();
+        for (StatusReply reply : replies.values()) {
+            for (MemberStatus member : reply.getMembersList()) {
+                if (!hasReplied(reply.getCluster(), NodeId.of(member.getNode()))
+                        && !failures.containsKey(member.getClientAddress())) {
+                    unasked.add(member.getNode());
+                }
+            }
+        }
+        return unasked;
+    }
+
     private boolean hasReplied(String cluster, NodeId node) {
         return replies.values().stream().anyMatch(known -> isNode(known, cluster, node.value()));
     }

@@ -54,6 +54,23 @@ class NodeRepliesTest {
         assertThat(nodes.missingMembers()).containsExactly("quorate-3:50051");
     }
 
+    @Test
+    void digestsAreNotEqualWhileAMemberWasNotAsked() {
+        NodeReplies nodes = new NodeReplies(new TreeMap<>(), new TreeMap<>());
+        nodes.add(
+                "balancer:1",
+                StatusReply.newBuilder()
+                        .setNode(1)
+                        .addMembers(member(1, "balancer:1"))
+                        .addMembers(member(2, "balancer:1"))
+                        .addMembers(member(3, ""))
+                        .build());
+
+        assertThat(DigestRounds.verdict(DigestRounds.withMissingReplicas(nodes)))
+                .isEqualTo(DigestRounds.Verdict.OPEN);
+        assertThat(nodes.failures()).containsOnlyKeys("node 2", "node 3");
+    }
+
     /** Node 2 of two, which has lost node 1. */
     private static NodeReplies left() {
         NodeReplies nodes = new NodeReplies(new TreeMap<>(), new TreeMap<>());

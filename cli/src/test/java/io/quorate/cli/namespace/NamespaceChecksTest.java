@@ -137,7 +137,14 @@ class NamespaceChecksTest {
     @Test
     void aCallerWhoMayNotListTheNamespacesIsTold() throws IOException {
         nodes = TestNodes.replicated(directory, 1, "consensus.engine=raft");
-        assertThat(done(run("cluster digest"))).contains("left out: any other namespaces");
+        assertThat(done(run("cluster digest"))).contains("same state").doesNotContain("left out");
+
+        new TestNamespaces(nodes).create("shop", "raft", 1);
+        assertThat(failed(run("cluster digest")))
+                .contains("left out: any other namespaces")
+                .doesNotContain("same state");
+        assertThat(run("cluster digest --json").json()).containsEntry("verdict", "open");
+        done(run("cluster digest --namespace default"));
         assertThat(run("top --json").json()).containsKey("leftOut");
     }
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -48,6 +49,7 @@ final class NamespaceConcerns implements StatusPart {
 
     private final NodeId self;
     private final Supplier<List<NamespaceStatus>> namespaces;
+    private final BooleanSupplier isAlone;
     private final Predicate<String> hasConcerns;
     private final LongSupplier nanoTime;
     private final Map<Long, Long> troubledSinceNanos = new HashMap<>();
@@ -68,20 +70,24 @@ final class NamespaceConcerns implements StatusPart {
                         catalog.known().getNamespacesCount() == 0
                                 ? List.of()
                                 : overviews.known().getNamespacesList(),
+                () -> catalog.known().getNamespacesCount() == 0,
                 name -> open.get(name).filter(KvReplica::needsPerson).isPresent(),
                 scheduler::nanoTime);
     }
 
     /**
+     * @param isAlone whether {@code default} is the only namespace
      * @param hasConcerns whether this node's replica of a namespace reports any
      */
     NamespaceConcerns(
             NodeId self,
             Supplier<List<NamespaceStatus>> namespaces,
+            BooleanSupplier isAlone,
             Predicate<String> hasConcerns,
             LongSupplier nanoTime) {
         this.self = self;
         this.namespaces = namespaces;
+        this.isAlone = isAlone;
         this.hasConcerns = hasConcerns;
         this.nanoTime = nanoTime;
         this.countedNanos = nanoTime.getAsLong() - FRESH_NANOS;
@@ -89,6 +95,7 @@ final class NamespaceConcerns implements StatusPart {
 
     @Override
     public void addTo(StatusReply.Builder status) {
+        status.setOnlyNamespace(isAlone.getAsBoolean());
         for (String problem : problems()) {
             StatusPart.concern(
                     status,

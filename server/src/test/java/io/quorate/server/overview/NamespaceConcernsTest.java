@@ -20,6 +20,7 @@ class NamespaceConcernsTest {
             new NamespaceConcerns(
                     NodeId.of(1),
                     () -> List.of(shop.build()),
+                    () -> false,
                     name -> hasConcerns,
                     () -> TimeUnit.SECONDS.toNanos(seconds));
 
