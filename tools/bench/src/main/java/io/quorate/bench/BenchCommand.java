@@ -32,7 +32,7 @@ import picocli.CommandLine.Mixin;
         },
         exitCodeList = {
             "0:measured",
-            "1:an operation or a cluster failed, or its replicas differ",
+            "1:an operation, a fail-over or a cluster failed, or its replicas differ",
             "2:wrong usage"
         },
         footer = {

@@ -168,6 +168,21 @@ class CompareCommandTest {
     }
 
     @Test
+    void aFailOverWithoutAnEndFailsTheRun() {
+        Ran ran =
+                run(
+                        "compare",
+                        "--engines=paxos",
+                        "--nodes=4",
+                        "--set=quorum=simple:4,2",
+                        "--outstanding=1",
+                        "--times=1");
+
+        assertThat(ran.exit).as(ran.err).isEqualTo(1);
+        assertThat(ran.out).contains("a dead process", "LEFT WAITING");
+    }
+
+    @Test
     void optionsWithoutAnEffectAreRefused() {
         assertThat(run("compare", "--course=plain", "--rtt=5ms").err)
                 .contains("--course has a network");

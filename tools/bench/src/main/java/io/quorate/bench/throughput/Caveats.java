@@ -38,7 +38,7 @@ final class Caveats {
         addChecks();
         addRejections();
         addCapacity();
-        if (seen.failOvers().stream().anyMatch(each -> Double.isInfinite(each.pauseMillis()))) {
+        if (seen.failOvers().stream().anyMatch(each -> !each.hasEnded())) {
             caveats.add("A fail-over with no end had no successful write before the wait ran out.");
         }
         long askedMicros = options.syncMin().toNanos() / 1_000;

@@ -81,7 +81,15 @@ final class ClusterAnswer {
                                                 .formatted(
                                                         sample.measured().workload(),
                                                         sample.why()));
-        return Stream.of(states, breakdowns, failures)
+        Stream<String> outages =
+                seen.failOvers().stream()
+                        .filter(each -> each.combination().equals(combination) && !each.hasEnded())
+                        .map(
+                                each ->
+                                        "the fail-over after "
+                                                + each.failure().describe()
+                                                + " had NO END; --fail-over none leaves it out");
+        return Stream.of(states, breakdowns, failures, outages)
                 .flatMap(Function.identity())
                 .findFirst()
                 .map(problem -> "With " + name(combination) + ", " + problem + ".");

@@ -39,7 +39,11 @@ public record ClusterReport(
 
     /** One failure of a leader; see {@link Subject#failOver}. */
     public record FailOver(
-            Combination combination, int round, LeaderFailure failure, double pauseMillis) {}
+            Combination combination, int round, LeaderFailure failure, double pauseMillis) {
+        boolean hasEnded() {
+            return Double.isFinite(pauseMillis);
+        }
+    }
 
     /**
      * What was found after a case.
@@ -167,6 +171,7 @@ public record ClusterReport(
     public boolean isGood() {
         return breakdowns.isEmpty()
                 && samples.stream().allMatch(each -> each.failures() == 0)
+                && failOvers.stream().allMatch(FailOver::hasEnded)
                 && checks.stream().noneMatch(check -> check.fails(options))
                 && conclusions.stream().allMatch(Conclusion::good);
     }

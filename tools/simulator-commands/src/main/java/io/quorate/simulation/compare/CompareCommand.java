@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:compared",
-            "1:an engine failed, or did not keep up with your load",
+            "1:an engine failed, or left requests waiting",
             "2:wrong usage"
         },
         footerHeading = "%nExamples:%n",
@@ -87,8 +87,9 @@ public final class CompareCommand implements Callable<Integer> {
         } else {
             report.print(out);
         }
-        Answer answer = report.answer();
-        return answer == null || answer.problems().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+        return report.courses().stream().allMatch(course -> course.answer().problems().isEmpty())
+                ? ExitCode.DONE
+                : ExitCode.FAILED;
     }
 
     private Map<String, Course> check() {

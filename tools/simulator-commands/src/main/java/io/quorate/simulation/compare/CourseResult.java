@@ -118,18 +118,16 @@ record CourseResult(String course, Answer answer, List<Row> results) {
         }
         List<Row> rows = all.stream().map(Runs::row).toList();
         List<String> problems =
-                aspects.equals(List.of(Aspect.PAUSE))
-                        ? List.of()
-                        : rows.stream()
-                                .filter(row -> row.doneShare() < 1)
-                                .map(
-                                        row ->
-                                                "With "
-                                                        + row.engine()
-                                                        + ", requests of "
-                                                        + name
-                                                        + " were LEFT WAITING.")
-                                .toList();
+                rows.stream()
+                        .filter(row -> row.doneShare() < 1)
+                        .map(
+                                row ->
+                                        "With "
+                                                + row.engine()
+                                                + ", requests of "
+                                                + name
+                                                + " were LEFT WAITING.")
+                        .toList();
         return new CourseResult(
                 name,
                 Answer.of(
