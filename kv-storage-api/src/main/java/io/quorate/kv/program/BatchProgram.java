@@ -50,6 +50,16 @@ public interface BatchProgram extends KvProgram {
         return List.of();
     }
 
+    /**
+     * Whether a call runs a client's code, which may do something else than in its {@link #tryOut
+     * trial}. It is no part of the version.
+     *
+     * @param arguments as {@link #run} gets them; they may be malformed
+     */
+    default boolean runsScripts(List<Bytes> arguments) {
+        return false;
+    }
+
     /** The start of a key in printable ASCII, for a line of {@link #destructiveRequests}. */
     static String quote(Bytes key) {
         int shown = Math.min(key.size(), 64);

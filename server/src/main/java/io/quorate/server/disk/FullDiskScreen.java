@@ -48,6 +48,7 @@ final class FullDiskScreen implements WriteScreen {
     private final Map<String, Long> grownBytes = new HashMap<>();
 
     private volatile DiskFullPolicy.Refusal refusal = new DiskFullPolicy.Refusal("", false);
+    private volatile boolean refusesScripts;
     private long allowance = ALLOWANCE_BYTES;
     private long sessionNanos;
 
@@ -68,6 +69,11 @@ final class FullDiskScreen implements WriteScreen {
 
     void refuseWith(DiskFullPolicy.Refusal newest) {
         refusal = newest;
+    }
+
+    /** No trial bounds what a script adds, so only a measurement of the data can end that. */
+    void refuseScripts(boolean refuses) {
+        refusesScripts = refuses;
     }
 
     /** Call it when the log has given back the space that earlier commands took. */
@@ -119,7 +125,9 @@ final class FullDiskScreen implements WriteScreen {
         }
         SpaceForecast forecast = trial.apply(command);
         SpaceEffect effect = forecast.effect();
-        if (effect == SpaceEffect.ADDS || !grow(program, forecast.grownBytes())) {
+        if (refusesScripts && forecast.runsScripts()) {
+            throw now.ofScript();
+        } else if (effect == SpaceEffect.ADDS || !grow(program, forecast.grownBytes())) {
             throw now.error();
         } else if (effect == SpaceEffect.FREES) {
             onRemoval.run();

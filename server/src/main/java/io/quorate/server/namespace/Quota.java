@@ -4,6 +4,7 @@ import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.catalog.CatalogEntry;
 import io.quorate.server.disk.DiskFullGuard;
+import io.quorate.server.disk.FullQuota;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
@@ -34,8 +35,28 @@ final class Quota implements NodeService, StatusPart {
      *
      * @param quota the quota at that time; 0 for none
      * @param written the store's {@link VersionedStore#writtenBytes} before it
+     * @param lowest the smallest exact size since the data exceed this quota; {@link
+     *     Long#MAX_VALUE} if there is none
      */
-    private record Usage(long bytes, long quota, long written) {
+    private record Usage(long bytes, long quota, long written, long lowest) {
+        Usage(long bytes, long quota, long written) {
+            this(bytes, quota, written, Long.MAX_VALUE);
+        }
+
+        /** The exact measurement that follows this one. */
+        Usage then(long exactBytes, long newQuota, long newWritten) {
+            long earlier = newQuota == quota ? lowest : Long.MAX_VALUE;
+            return new Usage(
+                    exactBytes,
+                    newQuota,
+                    newWritten,
+                    exactBytes > newQuota ? Math.min(earlier, exactBytes) : Long.MAX_VALUE);
+        }
+
+        boolean isOverrun() {
+            return bytes - lowest > FullQuota.GROWTH_BYTES_MAX;
+        }
+
         boolean isFull() {
             return quota > 0 && bytes > quota;
         }
@@ -45,7 +66,7 @@ final class Quota implements NodeService, StatusPart {
     private final LongSupplier quotaBytes;
     private final UnaryOperator<Runnable> listenToCatalog;
     private final VersionedStore store;
-    private final Consumer<Optional<String>> setFullQuota;
+    private final Consumer<Optional<FullQuota>> setFullQuota;
     private final RecurringTask task;
     private volatile Usage usage = new Usage(0, 0, 0);
     private Runnable stopListening = () -> {};
@@ -68,7 +89,7 @@ final class Quota implements NodeService, StatusPart {
             LongSupplier quotaBytes,
             UnaryOperator<Runnable> listenToCatalog,
             VersionedStore store,
-            Consumer<Optional<String>> setFullQuota,
+            Consumer<Optional<FullQuota>> setFullQuota,
             Scheduler scheduler) {
         this.name = name;
         this.quotaBytes = quotaBytes;
@@ -129,7 +150,7 @@ final class Quota implements NodeService, StatusPart {
             }
             record(new Usage(store.estimateDataBytes(), 0, written));
         } else if (countMore()) {
-            record(new Usage(store.dataBytes(), quota, written));
+            record(usage.then(store.dataBytes(), quota, written));
         } else {
             // An unfinished count is too low, so it may only raise the size.
             record(
@@ -158,14 +179,14 @@ final class Quota implements NodeService, StatusPart {
     private void record(Usage now) {
         Usage before = usage;
         usage = now;
-        if (now.isFull() != before.isFull() || now.quota() != before.quota()) {
+        if (now.isFull() != before.isFull()
+                || now.isOverrun() != before.isOverrun()
+                || now.quota() != before.quota()) {
+            String subject =
+                    "namespace '" + name + "' has no room in its quota of " + size(now.quota());
             setFullQuota.accept(
                     now.isFull()
-                            ? Optional.of(
-                                    "namespace '"
-                                            + name
-                                            + "' has no room in its quota of "
-                                            + size(now.quota()))
+                            ? Optional.of(new FullQuota(subject, now.isOverrun()))
                             : Optional.empty());
         }
     }

@@ -168,7 +168,7 @@ public final class Privileges {
         if (ofScripts == null) {
             return unit;
         }
-        Bytes encoded = hasScript(unit) ? ofScripts : permitOfCommands(unit);
+        Bytes encoded = unit.hasScript() ? ofScripts : permitOfCommands(unit);
         return encoded == null ? unit : unit.restrictedTo(encoded);
     }
 
@@ -177,14 +177,5 @@ public final class Privileges {
             return ofCommands;
         }
         return PermitExcerpt.of(permit, unit).map(PermitFormat::encode).orElse(ofCommands);
-    }
-
-    private static boolean hasScript(Unit unit) {
-        for (Unit.Step step : unit.steps()) {
-            if (step.request().word(0).startsWith("eval")) {
-                return true;
-            }
-        }
-        return false;
     }
 }

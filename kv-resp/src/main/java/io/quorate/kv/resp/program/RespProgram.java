@@ -1,6 +1,7 @@
 package io.quorate.kv.resp.program;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.KvException;
 import io.quorate.kv.program.BatchProgram;
 import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.Growth;
@@ -133,6 +134,23 @@ public final class RespProgram implements BatchProgram {
     @Override
     public List<String> destructiveRequests(List<Bytes> arguments) {
         return DestructiveRequests.in(arguments.get(arguments.size() - 1));
+    }
+
+    @Override
+    public boolean runsScripts(List<Bytes> arguments) {
+        try {
+            Fields.require(!arguments.isEmpty());
+            for (Fields in = new Fields(arguments.get(arguments.size() - 1)); in.hasMore(); ) {
+                Unit unit = Unit.decode(in);
+                // The pieces of a large request do not show what it is.
+                if (unit.hasScript() || LargeUnit.in(unit) != null) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (KvException malformed) {
+            return true;
+        }
     }
 
     @Override

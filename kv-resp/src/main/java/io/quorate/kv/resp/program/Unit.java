@@ -85,6 +85,15 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
         return !watches.isEmpty() && watches.get(0).isVersion();
     }
 
+    public boolean hasScript() {
+        for (Step step : steps) {
+            if (step.request().size() > 0 && step.request().word(0).startsWith("eval")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** A unit of one command. */
     public static Unit of(boolean resp3, int database, Request request) {
         return new Unit(resp3, List.of(), List.of(new Step(database, request)));

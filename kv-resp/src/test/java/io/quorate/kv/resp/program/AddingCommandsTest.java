@@ -92,6 +92,8 @@ class AddingCommandsTest {
         apply(transaction("hset job name send data " + "x".repeat(20_000)));
 
         assertThat(store.tryOut(transaction(commands)).effect()).isEqualTo(expected);
+        assertThat(store.tryOut(transaction(commands)).runsScripts())
+                .isEqualTo(commands.contains("eval"));
     }
 
     @Test
