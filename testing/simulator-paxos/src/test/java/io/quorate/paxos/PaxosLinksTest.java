@@ -60,7 +60,7 @@ class PaxosLinksTest {
         group(5, 5)
                 .operating(operation, condition)
                 .check(
-                        100L * operation.ordinal() + 10L * condition.ordinal() + 1,
+                        Math.floorMod((operation + " " + condition).hashCode(), 1_000),
                         (WORLDS + 5) / 6);
     }
 

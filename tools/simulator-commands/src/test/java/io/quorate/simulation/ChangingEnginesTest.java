@@ -61,14 +61,12 @@ class ChangingEnginesTest {
         SEARCH.find(mistake, EngineChangeWorlds.class);
     }
 
-    /** Each engine is the first one under every other condition. */
     @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void aChangeEndsOrIsRefusedUnderALastingCondition(LastingCondition condition) {
-        withDefaults(condition.ordinal() % 2 == 0)
-                .operating(GroupOperation.CHANGE_ENGINE, condition)
-                .check(1, 2);
+        withDefaults(true).operating(GroupOperation.CHANGE_ENGINE, condition).check(1, 1);
+        withDefaults(false).operating(GroupOperation.CHANGE_ENGINE, condition).check(2, 1);
     }
 
     /** Here a leader confirms a change of the members only once it has applied it. */
