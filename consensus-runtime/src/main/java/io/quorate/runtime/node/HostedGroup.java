@@ -8,6 +8,7 @@ import io.quorate.api.EngineContext;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Settings;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +59,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean isClosed;
     private volatile boolean hasMessage;
+    private volatile Function<NodeId, Optional<String>> joinerCheck = node -> Optional.empty();
 
     /**
      * The lanes that deliver messages to listeners that may block; created at the first such
@@ -142,6 +145,14 @@ final class HostedGroup implements ReplicaRuntime.Group {
                 + Long.toHexString(lineage.founders())
                 + "-"
                 + lineage.life();
+    }
+
+    void checkJoiners(Function<NodeId, Optional<String>> check) {
+        joinerCheck = check;
+    }
+
+    Optional<String> obstacleToJoin(NodeId node) {
+        return joinerCheck.apply(node);
     }
 
     /** Recovers the replica. If that fails, the group is closed. */

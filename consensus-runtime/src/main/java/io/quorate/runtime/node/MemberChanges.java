@@ -11,6 +11,7 @@ import io.quorate.api.support.FutureFailure;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -143,6 +144,10 @@ final class MemberChanges {
                 });
     }
 
+    /**
+     * A stranger that stores nothing asks in order to join. If it may not, it is refused here,
+     * before it creates any files.
+     */
     void onAsk(NodeId from, NodeMessage.Ask ask) {
         ifLeading(
                 ask.group(),
@@ -152,6 +157,13 @@ final class MemberChanges {
                         return CompletableFuture.allOf();
                     }
                     Membership now = group.engine().status().membership();
+                    Optional<String> obstacle =
+                            ask.stored().equals(Lineage.NONE) && !now.contains(from)
+                                    ? group.obstacleToJoin(from)
+                                    : Optional.empty();
+                    if (obstacle.isPresent()) {
+                        return refuse(from, new NodeMessage.Refused(ask.id(), obstacle.get()));
+                    }
                     return confirm(
                             group,
                             now,

@@ -26,6 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * A node with many groups that runs beside a single replica, on that replica's transport and with a
@@ -130,6 +131,14 @@ public final class NestedNode implements AutoCloseable {
         /** Sets the listener for the end of each sleep. It must not block. */
         public void onAwake(Runnable listener) {
             hosted.host().setOnAwake(listener);
+        }
+
+        /**
+         * Sets the check of each node that prepares to join while this replica leads. It returns
+         * the reason for a refusal, and must not block.
+         */
+        public void checkJoiners(Function<NodeId, Optional<String>> check) {
+            hosted.checkJoiners(check);
         }
 
         @Override
