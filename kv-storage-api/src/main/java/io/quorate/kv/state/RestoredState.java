@@ -13,7 +13,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /**
@@ -62,6 +64,18 @@ public final class RestoredState {
             OutputStream out)
             throws IOException {
         KvSnapshotFormat.write(new Contents(position, backup, edit), out);
+    }
+
+    /**
+     * Internal: the version of the last call of each program in a backup, by the program's name.
+     *
+     * @hidden
+     */
+    public static Map<String, Integer> programs(long position, InputStream backup)
+            throws IOException {
+        ProgramSearch search = new ProgramSearch();
+        KvSnapshotFormat.read(position, backup, search);
+        return search.found;
     }
 
     /**
@@ -120,6 +134,26 @@ public final class RestoredState {
             Suspender suspender = new Suspender(position, visitor);
             KvSnapshotFormat.read(position, backup, new Editor(edit, suspender));
             suspender.addMissingMeta();
+        }
+    }
+
+    private static final class ProgramSearch implements KvContents.Visitor {
+        private final Map<String, Integer> found = new TreeMap<>();
+        private boolean inState;
+
+        @Override
+        public void columnFamily(String name) {
+            inState = name.equals(Layout.FAMILY);
+        }
+
+        @Override
+        public void entry(Bytes key, Bytes value) {
+            if (inState && key.startsWith(Layout.PROGRAMS)) {
+                String name = key.toUtf8().substring(Layout.PROGRAMS.size());
+                if (!Programs.isReserved(name)) {
+                    found.put(name, ProgramUse.decode(name, value).program().version());
+                }
+            }
         }
     }
 

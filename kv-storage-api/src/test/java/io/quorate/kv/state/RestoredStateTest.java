@@ -25,6 +25,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -101,6 +102,19 @@ class RestoredStateTest {
         Cluster cluster = suspended(backup, MemoryStores.open());
         cluster.resume();
         return cluster;
+    }
+
+    @Test
+    void aBackupNamesTheProgramsThatItsStateHasCalled() throws IOException {
+        old.done(new KvCommand.Write(new KvOperation.Put(MAIN, Bytes.utf8("plain"), KEY)));
+        old.rig.callLimited(ProgramContext::version);
+        Backup backup = old.backUp();
+
+        assertThat(
+                        RestoredState.programs(
+                                backup.position(),
+                                new ByteArrayInputStream(backup.state().toByteArray())))
+                .isEqualTo(Map.of(ProgramRig.ID.name(), ProgramRig.ID.version()));
     }
 
     private static long putOften(Cluster cluster) {
