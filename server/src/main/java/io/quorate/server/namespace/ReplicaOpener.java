@@ -22,6 +22,7 @@ import io.quorate.server.node.NodeParts;
 import io.quorate.server.paging.PagePool;
 import io.quorate.server.paging.PagedMemory;
 import io.quorate.server.placement.NamespaceCalls;
+import io.quorate.server.program.MemberPrograms;
 import io.quorate.server.replica.KvReplica;
 import io.quorate.server.replica.ReplicaHome;
 import io.quorate.server.replica.StoredState;
@@ -98,6 +99,7 @@ final class ReplicaOpener {
             // A full disk needs the periodic tasks to get space back.
             scheduler.follow(() -> hosted.isAsleep() && !replica.home().node().disk().isFull());
             hosted.onAwake(scheduler::wake);
+            hosted.checkJoiners(replica.group().memberPrograms()::obstacleToJoin);
             Quota quota =
                     services.add(
                             new Quota(
@@ -164,6 +166,11 @@ final class ReplicaOpener {
                                 stopFollowing.run();
                             }
                         });
+        replica.group()
+                .memberPrograms()
+                .follow(
+                        ofDefault.group().memberPrograms(),
+                        () -> MemberPrograms.idsOf(ofDefault.engine().status()));
         replica.group().watches().shareLimitsWith(ofDefault.group().watches());
         replica.status().add(home.node().disk());
         replica.status().setFilter(new NamespaceReport(entry.name(), ofDefault));

@@ -25,6 +25,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides which version of a program the members can run. Thread-safe.
@@ -32,6 +33,8 @@ import java.util.stream.Collectors;
  * <p>A member has the programs that it last reported. If it has not reported, it is assumed to have
  * a program if, according to the replicated state, it was a member during an earlier call of that
  * program. So programs can still be called while a minority is down.
+ *
+ * <p>In a further namespace, the first call of a version also needs the {@link ClusterPrograms}.
  */
 public final class MemberPrograms {
     /** The jars whose programs come with a release, and cannot be added to an older one. */
@@ -41,6 +44,9 @@ public final class MemberPrograms {
     private final PeerDirectory peers;
     private final Programs own;
     private final Supplier<Map<String, ProgramUse>> used;
+
+    /** Empty in {@code default}, whose members are the cluster. */
+    private volatile Optional<ClusterPrograms> cluster = Optional.empty();
 
     public MemberPrograms(PeerDirectory peers, VersionedStore store) {
         this(peers, store.programs().available(), store.programs()::used);
@@ -52,7 +58,16 @@ public final class MemberPrograms {
         this.used = used;
     }
 
-    static List<NodeId> idsOf(EngineStatus status) {
+    /**
+     * Makes these the programs of a further namespace. Call it before the start.
+     *
+     * @param nodes the members of {@code default}
+     */
+    public void follow(MemberPrograms ofDefault, Supplier<List<NodeId>> nodes) {
+        cluster = Optional.of(new ClusterPrograms(ofDefault, nodes));
+    }
+
+    public static List<NodeId> idsOf(EngineStatus status) {
         return status.membership().members().stream().map(Member::id).toList();
     }
 
@@ -67,19 +82,21 @@ public final class MemberPrograms {
     }
 
     boolean haveAllReported(List<NodeId> members) {
-        return members.stream().allMatch(member -> peers.features(member).isPresent());
+        return members.stream().allMatch(member -> peers.features(member).isPresent())
+                && cluster.map(ClusterPrograms::haveAllReported).orElse(true);
     }
 
     /**
      * Whether calls may be proposed as a {@link LimitedCall}, which caps their steps and changes.
      * The first such call requires all members to be running, since a member that is down may
-     * restart with an older build, which cannot apply the call.
+     * restart with an older build, which cannot apply the call. Every build with further namespaces
+     * can.
      */
     boolean mayLimitCalls(List<NodeId> members) {
-        return mayUse(LimitedCall.ID, members);
+        return cluster.isPresent() || mayUse(LimitedCall.ID, members);
     }
 
-    /** As {@link #mayLimitCalls}, for a {@link MergedCall}. */
+    /** Whether calls may be merged. The first {@link MergedCall} requires all members to run. */
     public boolean mayMergeCalls(List<NodeId> members) {
         return mayUse(MergedCall.ID, members);
     }
@@ -111,6 +128,10 @@ public final class MemberPrograms {
         return true;
     }
 
+    List<NodeId> without(ProgramId program, List<NodeId> members) {
+        return members.stream().filter(member -> !has(member, program)).toList();
+    }
+
     private boolean has(NodeId member, ProgramId program) {
         Optional<Features> reported = peers.features(member);
         if (reported.isPresent()) {
@@ -131,24 +152,32 @@ public final class MemberPrograms {
         if (last != null && own.isNewest(last.program()) && allHave(last.program(), members)) {
             return Optional.of(last.program());
         }
-        return versions(name).stream()
-                .filter(id -> allHave(id, members) && mayRun(id, members))
-                .findFirst();
+        return versions(name).stream().filter(id -> mayCall(id, members)).findFirst();
+    }
+
+    boolean mayCall(ProgramId version, List<NodeId> members) {
+        ProgramUse last = used.get().get(version.name());
+        return allHave(version, members)
+                && ((last != null && last.program().equals(version)) || mayBegin(version, members));
     }
 
     /**
-     * Whether a program version may be called. A version that makes a downgrade impossible is not
-     * called for the first time while any member sets {@code kv.allow_downgrade}. A member with
-     * that setting does not announce the {@link LimitedCall} feature, so {@link #mayLimitCalls}
-     * serves as the test.
+     * Whether a version may be called for the first time. One that makes a downgrade impossible
+     * waits while any node sets {@code kv.allow_downgrade}. A node with that setting does not
+     * announce the {@link LimitedCall} feature, so {@link #mayLimitCalls} serves as the test.
      */
-    private boolean mayRun(ProgramId version, List<NodeId> members) {
+    private boolean mayBegin(ProgramId version, List<NodeId> members) {
+        return cluster.map(nodes -> nodes.mayBegin(version))
+                .orElseGet(() -> !endsWayBack(version) || mayLimitCalls(members));
+    }
+
+    /** The first namespace has ended the way back to the releases before the baseline. */
+    private boolean endsWayBack(ProgramId version) {
         KvProgram program = own.all().get(version);
-        ProgramUse last = used.get().get(version.name());
-        return program == null
-                || !program.preventsDowngrade()
-                || (last != null && last.program().equals(version))
-                || mayLimitCalls(members);
+        boolean hasNamespaces = used.get().containsKey(Features.CATALOG_PROGRAM);
+        return program != null
+                && program.preventsDowngrade()
+                && !(hasNamespaces && ClusterPrograms.isBaseline(version));
     }
 
     /**
@@ -185,14 +214,58 @@ public final class MemberPrograms {
                     + "; start every node with its jar in QUORATE_PLUGINS";
         }
         ProgramId newest = versions.first();
-        return members.stream()
-                .filter(member -> !has(member, newest))
+        return Stream.concat(
+                        without(newest, members).stream(),
+                        cluster.stream().flatMap(nodes -> nodes.without(newest).stream()))
                 .map(member -> problem(member, peers.features(member), newest))
                 .findFirst()
                 .orElse(
                         "the first call of "
                                 + newest
                                 + " needs every member to be up, upgraded, and started without kv.allow_downgrade");
+    }
+
+    /**
+     * Why a node cannot get a replica of this further namespace; empty if it has all programs in
+     * use. While a member lacks one, all calls of it are refused.
+     */
+    public Optional<String> obstacleToJoin(NodeId node) {
+        Optional<Features> reported = peers.features(node);
+        return used.get().values().stream()
+                .map(ProgramUse::program)
+                .filter(own.all()::containsKey)
+                .filter(
+                        program ->
+                                !reported.map(features -> features.has(program))
+                                        .orElseGet(() -> ClusterPrograms.isBaseline(program)))
+                .min(Comparator.comparing(ProgramId::name))
+                .map(program -> problem(node, reported, program));
+    }
+
+    /**
+     * Why a further namespace must not begin with a state that has called a version; empty if it
+     * may. Ask {@code default}. A node that has not reported holds up no restore.
+     */
+    public Optional<String> obstacleToRestore(ProgramId version, List<NodeId> nodes) {
+        if (hasOnlyOlder(version)) {
+            return Optional.of("this node has only older versions: upgrade all nodes first");
+        }
+        List<NodeId> known =
+                nodes.stream().filter(node -> peers.features(node).isPresent()).toList();
+        if (!own.all().containsKey(version)
+                || new ClusterPrograms(this, () -> known).mayBegin(version)) {
+            return Optional.empty();
+        }
+        return without(version, known).stream()
+                .findFirst()
+                .map(node -> problem(node, peers.features(node), version))
+                .or(() -> Optional.of("a node has kv.allow_downgrade: restart it without that"));
+    }
+
+    /** Whether this node has a program, but no version that can read the data of this one. */
+    boolean hasOnlyOlder(ProgramId version) {
+        List<ProgramId> newestFirst = own.named(version.name());
+        return !newestFirst.isEmpty() && newestFirst.get(0).version() < version.version();
     }
 
     private Set<String> names() {

@@ -111,6 +111,45 @@ class MemberProgramsTest {
         assertThat(members.common("p", BOTH)).contains(SECOND);
     }
 
+    @Test
+    void aSilentNodeWithoutAReplicaHoldsBackOnlyWhatItMayLack() {
+        ProgramId baseline = new ProgramId("resp", 4);
+        ProgramId later = new ProgramId("resp", 5);
+        List<NodeId> group = List.of(SELF);
+        directory = peers.start(1, 0, baseline, later, FIRST).directory();
+        Programs own = Programs.of(new Idle("resp", 4), new Idle("resp", 5), new Idle("p", 1));
+        MemberPrograms further = new MemberPrograms(directory, own, Map::of);
+        further.follow(new MemberPrograms(directory, own, () -> used), () -> BOTH);
+
+        assertThat(further.common("resp", group)).contains(baseline);
+        assertThat(further.mayLimitCalls(group)).isTrue();
+        assertThat(further.common("p", group)).isEmpty();
+        assertThat(further.problem("p", group)).startsWith("node 2 has not reported");
+
+        used.put("resp", new ProgramUse(later, BOTH));
+        assertThat(further.common("resp", group)).as("once default has called it").contains(later);
+        directory.introduce(PEER, TestPeers.features(FIRST));
+        assertThat(further.common("p", group)).as("down, but known").contains(FIRST);
+    }
+
+    @Test
+    void aRestoreBeginsNoVersionThatANodeLacksOrHoldsBack() {
+        directory = peers.start(1, 0, FIRST, SECOND, LimitedCall.ID).directory();
+        members = new MemberPrograms(directory, Programs.of(new Second()), () -> used);
+        used.put(LimitedCall.ID.name(), new ProgramUse(LimitedCall.ID, BOTH));
+
+        assertThat(members.obstacleToRestore(SECOND, BOTH)).as("beside a silent node").isEmpty();
+        assertThat(members.obstacleToRestore(FIRST, BOTH)).as("a retired version").isEmpty();
+        assertThat(members.obstacleToRestore(new ProgramId("p", 3), BOTH).orElseThrow())
+                .contains("only older versions");
+        directory.introduce(PEER, TestPeers.features(FIRST, LimitedCall.ID));
+        assertThat(members.obstacleToRestore(SECOND, BOTH).orElseThrow())
+                .startsWith("node 2 lacks");
+        directory.introduce(PEER, TestPeers.features(FIRST, SECOND));
+        assertThat(members.obstacleToRestore(SECOND, BOTH).orElseThrow())
+                .contains("kv.allow_downgrade");
+    }
+
     private static final class Second implements KvProgram {
         @Override
         public String name() {
