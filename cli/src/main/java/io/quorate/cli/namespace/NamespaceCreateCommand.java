@@ -12,8 +12,10 @@ import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.ProgressLine;
+import io.quorate.kv.state.RestoredState;
 import io.quorate.runtime.backup.BackupFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -134,7 +136,9 @@ final class NamespaceCreateCommand extends NamespaceCommand {
         try (ScratchFolder scratch = source.newScratch()) {
             BackupFile backup = source.read(endpoints(), before, scratch.path(), err());
             CreateNamespaceRequest.Builder restoring =
-                    request.toBuilder().setExpectedBytes(backup.info().size());
+                    request.toBuilder()
+                            .setExpectedBytes(backup.info().size())
+                            .putAllPrograms(programsOf(backup));
             Namespace.Builder wanted =
                     restoring
                             .getNamespaceBuilder()
@@ -161,6 +165,12 @@ final class NamespaceCreateCommand extends NamespaceCommand {
                             create(client, before, restoring.build()),
                             backup.path())
                     .run(new ProgressLine(err(), "bytes sent"));
+        }
+    }
+
+    private static Map<String, Integer> programsOf(BackupFile backup) throws IOException {
+        try (InputStream state = backup.state(done -> {})) {
+            return RestoredState.programs(backup.info().position(), state);
         }
     }
 

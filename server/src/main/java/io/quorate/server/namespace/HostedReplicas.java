@@ -133,9 +133,15 @@ final class HostedReplicas implements LocalReplicas {
         return Optional.ofNullable(running.get(group));
     }
 
-    /** Why a replica has stopped, until it runs again or is deleted. */
+    /** Why a replica has stopped or cannot serve, until it does again or is deleted. */
     Optional<String> problem(int group) {
-        return failures.problem(group);
+        return failures.problem(group).or(() -> replica(group).flatMap(OpenReplica::unsupported));
+    }
+
+    /** Whether the {@link #problem} is that this node lacks something that the replica needs. */
+    boolean isUnsupported(int group) {
+        return failures.isUnsupported(group)
+                || replica(group).flatMap(OpenReplica::unsupported).isPresent();
     }
 
     UploadedBackups uploads() {

@@ -370,9 +370,10 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
     private ReplicaState state(Running now, int group) {
         return now.replicas()
                 .replica(group)
-                .map(OpenReplica::state)
+                .map(replica -> replica.state().putAllLackingNodes(replica.lacking(plan.nodes())))
                 .orElseGet(ReplicaState::newBuilder)
                 .setProblem(problem(now, group).orElse(""))
+                .setUnsupported(now.replicas().isUnsupported(group))
                 .build();
     }
 

@@ -3,12 +3,17 @@ package io.quorate.server.namespace;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.ReplicaState;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.NodeId;
 import io.quorate.kv.protocol.meter.RequestOutcome;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.replica.KvReplica;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** A running replica of a further namespace, as its node sees it. */
 record OpenReplica(
@@ -44,7 +49,9 @@ record OpenReplica(
                 .setRecentRequests(requests.get())
                 .setApplied(status.applied())
                 .setLeading(status.leading())
-                .setVotes(status.membership().voters().contains(status.node()))
+                .setVotes(
+                        status.failure().isEmpty()
+                                && status.membership().voters().contains(status.node()))
                 .setAsleep(hosted.isAsleep())
                 .setEngine(
                         replica.consensus()
@@ -52,6 +59,23 @@ record OpenReplica(
                                 .flatMap(SwitchableEngine::generation)
                                 .map(Generation::engine)
                                 .orElse(""));
+    }
+
+    /** Why this node's programs do not suffice for the replica; empty if they do. */
+    Optional<String> unsupported() {
+        return replica.group().missingPrograms().unsupported().map(text -> "the node " + text);
+    }
+
+    /** Those of these nodes that have reported, and lack a program in use, each with the advice. */
+    Map<Integer, String> lacking(List<NodeId> nodes) {
+        Map<Integer, String> lacking = new TreeMap<>();
+        for (NodeId node : nodes) {
+            replica.peers()
+                    .features(node)
+                    .flatMap(reported -> replica.group().memberPrograms().obstacleToJoin(node))
+                    .ifPresent(why -> lacking.put(node.value(), why));
+        }
+        return lacking;
     }
 
     /** The fields of the node's report that belong to this group. */

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -65,6 +66,9 @@ final class ReplicaFailures {
     private final IntConsumer onDamage;
     private final Map<Integer, Failure> failures = new ConcurrentHashMap<>();
 
+    /** The groups whose last failure is due to this node's build or settings. */
+    private final Set<Integer> unsupported = ConcurrentHashMap.newKeySet();
+
     /** Outlasts a replica, since the one that takes its place may fail in the same way. */
     private final Map<Integer, Series> series = new ConcurrentHashMap<>();
 
@@ -92,6 +96,11 @@ final class ReplicaFailures {
                                 : new Series(earlier.count() + 1, now));
         if (why instanceof ConsensusError.Corrupt || why instanceof ConsensusError.Diverged) {
             onDamage.accept(group);
+        }
+        if (why instanceof ConsensusError.Mismatch || why instanceof ConsensusError.Invalid) {
+            unsupported.add(group);
+        } else {
+            unsupported.remove(group);
         }
         Failure failure = repair(namespace, why);
         Failure earlier = failures.put(group, failure);
@@ -204,8 +213,13 @@ final class ReplicaFailures {
         return Optional.ofNullable(failures.get(group)).map(Failure::problem);
     }
 
+    boolean isUnsupported(int group) {
+        return unsupported.contains(group);
+    }
+
     /** Notes that a replica runs again, or is deleted. */
     void remove(int group) {
         failures.remove(group);
+        unsupported.remove(group);
     }
 }

@@ -62,6 +62,7 @@ public record MovePlans(List<NamespaceNode> nodes) {
                 plan.addWarnings(why);
             }
             if (moved.containsKey(namespace.getGroup())) {
+                NamespaceChecks.requireSupport(namespace, after, nodes);
                 addMove(plan, namespace, after);
             }
         }
@@ -159,6 +160,7 @@ public record MovePlans(List<NamespaceNode> nodes) {
             after.stream()
                     .filter(node -> !move.getBeforeList().contains(node))
                     .forEach(this::requireMember);
+            NamespaceChecks.requireSupport(namespace, move.getAfterList(), nodes);
             NamespaceEdits.replan(namespace, List.copyOf(after));
         }
     }

@@ -16,6 +16,7 @@ import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.ProgramId;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.state.VersionedStore;
@@ -24,9 +25,11 @@ import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.lifecycle.Replicated;
 import io.quorate.server.peer.Features;
+import io.quorate.server.program.MemberPrograms;
 import io.quorate.server.thread.Scheduler;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -178,6 +181,7 @@ public final class NamespaceCalls {
                             if (now.getRevision() == 0) {
                                 NamespaceChecks.requireUpgraded(overviews.nodes());
                             }
+                            given.getProgramsMap().forEach(this::requireRestorable);
                             return change(
                                     next ->
                                             new NamespaceEdits(reportedNodes())
@@ -187,6 +191,17 @@ public final class NamespaceCalls {
                                                             scheduler.wallMillis()));
                         })
                 .thenApply(stored -> entry(stored, wanted.getName(), wanted.getId()));
+    }
+
+    /** A namespace that begins with the data of a version begins that version. */
+    private void requireRestorable(String program, int version) {
+        ProgramId id = new ProgramId(program, version);
+        Optional<String> obstacle =
+                group.memberPrograms()
+                        .obstacleToRestore(id, MemberPrograms.idsOf(group.engine().status()));
+        if (obstacle.isPresent()) {
+            throw NamespaceChecks.invalid("these data need " + id + ", but " + obstacle.get());
+        }
     }
 
     private CompletionStage<Namespace> update(UpdateNamespaceRequest request) {

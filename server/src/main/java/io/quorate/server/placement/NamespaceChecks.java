@@ -4,12 +4,14 @@ import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalogOrBuilder;
 import io.quorate.admin.v1.NamespaceNode;
 import io.quorate.admin.v1.NamespaceOrBuilder;
+import io.quorate.admin.v1.ReplicaState;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.access.NamespacePrefix;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -92,6 +94,42 @@ final class NamespaceChecks {
                                         String.join(", ", engines)));
             }
         }
+    }
+
+    /** The nodes that are to get a replica must have what the running replicas use. */
+    static void requireSupport(
+            NamespaceOrBuilder namespace, List<Integer> after, List<NamespaceNode> nodes) {
+        List<ReplicaState> replicas =
+                nodes.stream()
+                        .filter(node -> node.getUp() && node.containsReplicas(namespace.getGroup()))
+                        .map(node -> node.getReplicasOrThrow(namespace.getGroup()))
+                        .toList();
+        nodes.stream()
+                .filter(
+                        node ->
+                                after.contains(node.getNode())
+                                        && !namespace.getNodesList().contains(node.getNode()))
+                .flatMap(node -> replicas.stream().flatMap(replica -> lack(node, replica).stream()))
+                .findFirst()
+                .ifPresent(
+                        why -> {
+                            throw invalid(
+                                    "namespace "
+                                            + namespace.getName()
+                                            + " cannot move, since "
+                                            + why);
+                        });
+    }
+
+    private static Optional<String> lack(NamespaceNode node, ReplicaState replica) {
+        String engine = replica.getEngine();
+        return !engine.isEmpty()
+                        && node.hasRoom()
+                        && !node.getRoom().getEnginesList().contains(engine)
+                ? Optional.of(
+                        "node %d has no engine '%s': restart it with that engine's jar"
+                                .formatted(node.getNode(), engine))
+                : Optional.ofNullable(replica.getLackingNodesMap().get(node.getNode()));
     }
 
     static void requireHistory(Namespace namespace, List<NamespaceNode> nodes) {

@@ -142,7 +142,9 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
         }
         if (request.hasReplicas() && request.getReplicas() != namespace.getNodesCount()) {
             NamespaceChecks.requireReplicas(request.getReplicas());
-            replan(namespace, sites(catalog).resize(namespace.build(), request.getReplicas()));
+            List<Integer> after = sites(catalog).resize(namespace.build(), request.getReplicas());
+            NamespaceChecks.requireSupport(namespace, after, nodes);
+            replan(namespace, after);
         }
     }
 

@@ -7,6 +7,7 @@ import io.quorate.kv.ProgramId;
 import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.program.TimeToLive;
 import io.quorate.kv.state.ProgramState;
+import io.quorate.kv.state.ProgramUse;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.lifecycle.NodeService;
@@ -64,6 +65,23 @@ public final class MissingPrograms implements NodeService, StatusPart {
                                         + ", which the cluster has called: "
                                         + members.advice(program)
                                         + ", and it continues where it stopped");
+    }
+
+    /**
+     * Why this build cannot run the replica: it is {@link #waiting}, or has only older versions of
+     * a program than the state needs. A program of which it has no version may be one that is being
+     * removed from all nodes. The text continues a sentence that begins with the node's name.
+     */
+    public Optional<String> unsupported() {
+        return waiting().or(this::outdated);
+    }
+
+    private Optional<String> outdated() {
+        return state.used().values().stream()
+                .map(ProgramUse::program)
+                .filter(members::hasOnlyOlder)
+                .findFirst()
+                .map(id -> "lacks " + id + ", which is in use: " + members.advice(id));
     }
 
     /**

@@ -134,6 +134,32 @@ class CatalogChangesTest {
     }
 
     @Test
+    void noReplicaMovesToANodeThatLacksWhatItsNamespaceUses() {
+        createReady();
+        NamespaceCatalog read = catalog.build();
+        MovePlan plan = drain(1);
+        ReplicaState lacking =
+                ReplicaState.newBuilder().putLackingNodes(4, "node 4 lacks p").build();
+        change(2, node -> node.putReplicas(1, lacking));
+        nodes.add(node(5));
+        UpdateNamespaceRequest grow =
+                UpdateNamespaceRequest.newBuilder().setName("shop").setId(1).setReplicas(5).build();
+        assertThatThrownBy(() -> edits.update(catalog, grow))
+                .hasMessageContaining("node 4 lacks p");
+        nodes.remove(4);
+        assertThatThrownBy(() -> drain(1))
+                .hasMessageContaining("shop cannot move, since node 4 lacks p");
+        assertThatThrownBy(() -> plans.start(catalog, read, plan))
+                .hasMessageContaining("node 4 lacks p");
+
+        change(2, node -> node.setUp(false));
+        assertThat(drain(1).getMovesList()).as("the report is outdated").hasSize(1);
+
+        change(3, node -> node.putReplicas(1, ReplicaState.newBuilder().setEngine("own").build()));
+        assertThatThrownBy(() -> drain(1)).hasMessageContaining("node 4 has no engine 'own'");
+    }
+
+    @Test
     void aPlanIsEnteredOnceAndOnlyIntoItsOwnCatalog() {
         createReady();
         NamespaceCatalog read = catalog.build();
