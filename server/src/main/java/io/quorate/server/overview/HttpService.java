@@ -7,6 +7,7 @@ import io.quorate.server.http.HttpPort;
 import io.quorate.server.http.RepairProbes;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.observe.ReplicaPages;
+import io.quorate.server.program.MissingPrograms;
 import io.quorate.server.replica.KvReplica;
 import io.quorate.server.status.OpenPorts;
 import jakarta.inject.Singleton;
@@ -41,7 +42,12 @@ final class HttpService implements NodeService {
         this.namespaces = namespaces;
         this.ports = ofDefault.ports();
         this.probes = probes;
-        startup.ifPresent(replicas -> pages.view().setNodeProblem(replicas::problem));
+        MissingPrograms programs = ofDefault.group().missingPrograms();
+        startup.ifPresent(
+                replicas ->
+                        pages.view()
+                                .setNodeProblem(
+                                        () -> programs.unsupported().or(replicas::problem)));
     }
 
     @Override

@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  * Keeps a node from being ready until its replicas of further namespaces are back after its start.
  * Otherwise a rolling restart would stop the next node too early, and cost them their quorums.
  *
- * <p>Their log belongs to the node, and is awaited without limit. A single replica is not, since
- * one tenant's damage must not take the node from the others. Thread-safe.
+ * <p>Their log and the build belong to the node, and are awaited without limit. A single replica is
+ * not, since one tenant's damage must not take the node from the others. Thread-safe.
  */
 @Singleton
 @Replicated
@@ -78,9 +78,18 @@ final class NamespaceStartup {
             catchUps.clear();
             return Optional.of("cannot use the log of its namespaces; 'quorate status' says why");
         }
+        if (own().anyMatch(this::isUnsupported)) {
+            return Optional.of("cannot run one of its namespaces; 'quorate status' says why");
+        }
         // Each watch needs every look.
         isOver = isOver || own().filter(this::isAwaited).toList().isEmpty();
         return isOver ? Optional.empty() : Optional.of("is starting its replicas of namespaces");
+    }
+
+    private boolean isUnsupported(NamespaceStatus namespace) {
+        return namespace.getReplicasList().stream()
+                .anyMatch(
+                        each -> each.getNode() == self.value() && each.getState().getUnsupported());
     }
 
     private Stream<NamespaceStatus> own() {

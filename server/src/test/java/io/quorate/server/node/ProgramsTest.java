@@ -258,9 +258,14 @@ class ProgramsTest {
 
     /** Starts nodes whose class path names {@link Count}. */
     static <T> T withProgram(Path directory, Callable<T> start) throws Exception {
+        return withProgram(directory, Count.class, start);
+    }
+
+    static <T> T withProgram(Path directory, Class<? extends KvProgram> program, Callable<T> start)
+            throws Exception {
         Path plugin = directory.resolve("plugin");
         Path services = Files.createDirectories(plugin.resolve("META-INF/services"));
-        Files.writeString(services.resolve(KvProgram.class.getName()), Count.class.getName());
+        Files.writeString(services.resolve(KvProgram.class.getName()), program.getName());
         ClassLoader usual = Thread.currentThread().getContextClassLoader();
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {plugin.toUri().toURL()}, usual)) {
