@@ -19,7 +19,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,7 +29,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Three processes of {@code quorate up}, each from the checkout of some release. It writes numbered
+ * The processes of {@code quorate up}, each from the checkout of some release. It writes numbered
  * keys in all protocols, and knows which were acknowledged.
  */
 final class MixedCluster implements AutoCloseable {
@@ -35,14 +37,20 @@ final class MixedCluster implements AutoCloseable {
     private final Path directory;
     private final Map<String, Integer> written = new TreeMap<>(Map.of("default", 0));
 
-    /** Writes the config of a new cluster. */
+    /** Writes the config of a new cluster of three nodes. */
     MixedCluster(Path directory, Path checkout, String engine, String transport)
+            throws IOException, InterruptedException {
+        this(directory, checkout, engine, transport, 3);
+    }
+
+    MixedCluster(Path directory, Path checkout, String engine, String transport, int nodes)
             throws IOException, InterruptedException {
         this.directory = directory;
         done(
                 checkout,
                 "init",
                 folder().toString(),
+                "--nodes=" + nodes,
                 "--engine=" + engine,
                 "--transport=" + transport,
                 "--client-port=0",
@@ -68,8 +76,8 @@ final class MixedCluster implements AutoCloseable {
     }
 
     /** Repeats a command of this build, which starts no node, until it succeeds. */
-    private void eventually(String... arguments) {
-        Quorate.eventually(
+    String eventually(String... arguments) {
+        return Quorate.eventually(
                 Stream.concat(Stream.of(arguments), Stream.of("--dir=" + folder()))
                         .toArray(String[]::new));
     }
@@ -81,7 +89,14 @@ final class MixedCluster implements AutoCloseable {
 
     /** Starts the nodes that are down. */
     void up(Path checkout) throws IOException, InterruptedException {
-        done(checkout, "up", "--wait=150");
+        up(checkout, Map.of());
+    }
+
+    /** As {@link #up(Path)}, with these variables for the nodes that it starts. */
+    void up(Path checkout, Map<String, String> variables) throws IOException, InterruptedException {
+        succeeded(
+                Quorate.run(
+                        checkout, directory, variables, "up", "--wait=150", "--dir=" + folder()));
     }
 
     void down(String... options) {
@@ -189,6 +204,23 @@ final class MixedCluster implements AutoCloseable {
         } finally {
             etcd.close();
         }
+    }
+
+    /** Adds a member to a Redis set of a further namespace, and returns all its members. */
+    Set<String> addAt(int node, String namespace, String member) {
+        Set<String> members = new TreeSet<>();
+        await(
+                "a Redis write to " + namespace + " at node " + node,
+                () ->
+                        succeeds(
+                                () -> {
+                                    try (Jedis redis = redis(node)) {
+                                        redis.auth(namespace + ".default", "any");
+                                        redis.sadd("members", member);
+                                        members.addAll(redis.smembers("members"));
+                                    }
+                                }));
+        return members;
     }
 
     /**

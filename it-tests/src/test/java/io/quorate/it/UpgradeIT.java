@@ -21,6 +21,7 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -122,6 +123,39 @@ class UpgradeIT {
             rebuilt.waitFor();
         }
         cluster.up(ofSingle);
+    }
+
+    /** Node 4 is upgraded last, and node 1 holds the way back open, each without a replica. */
+    @ParameterizedTest
+    @MethodSource("servers")
+    void aNamespaceMovesDuringAnUpgradeAndGoesBack(Release release, String engine, String transport)
+            throws Exception {
+        Path old = release.checkout();
+        try (MixedCluster cluster = new MixedCluster(directory, old, engine, transport, 4)) {
+            cluster.up(old);
+            cluster.addNamespace("shop", engine);
+            assertThat(cluster.eventually("namespace", "list", "--json"))
+                    .contains("\"nodes\":[1,2,3]");
+            cluster.addAt(4, "shop", "old");
+
+            List.of(1, 2, 3).forEach(node -> cluster.down("--node=" + node));
+            cluster.up(NEW);
+            cluster.addAt(2, "shop", "mixed");
+            cluster.eventually("cluster", "drain", "1", "--yes", "--wait=60");
+            cluster.addAt(4, "shop", "moved");
+
+            cluster.down("--node=1");
+            cluster.up(NEW, Map.of("QUORATE_KV_ALLOW_DOWNGRADE", "true"));
+            upgrade(cluster, 4);
+            cluster.addAt(1, "shop", "new");
+            cluster.writeAt(4);
+
+            cluster.down();
+            cluster.up(old);
+            assertThat(cluster.addAt(1, "shop", "back"))
+                    .containsOnly("old", "mixed", "moved", "new", "back");
+            cluster.checkAt(4);
+        }
     }
 
     @ParameterizedTest
