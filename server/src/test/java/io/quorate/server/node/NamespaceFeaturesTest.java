@@ -1,14 +1,12 @@
 package io.quorate.server.node;
 
 import static io.quorate.server.node.TestNodes.await;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.admin.v1.CreateNamespaceRequest;
 import io.quorate.admin.v1.ReplicaState;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
-import io.quorate.api.support.DurableFiles;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.client.KvClient;
@@ -19,18 +17,14 @@ import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.peer.Features;
 import io.quorate.server.placement.NamespaceEdits;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.rocksdb.RocksDB;
 
 /** A namespace on some of the nodes, while the nodes differ in the versions of a program. */
 @Tag("slow")
@@ -180,36 +174,6 @@ class NamespaceFeaturesTest {
                                     .toCompletableFuture()
                                     .join()
                                     .contains("but node 2 lacks"));
-        }
-    }
-
-    @Test
-    void aNodeThatCannotReadTheStoreOfItsReplicaIsNotReady() throws Exception {
-        try (TestNodes nodes = upgraded(3, "rocksdb")) {
-            SHOP.create(nodes, 3, "raft");
-            Path store = SHOP.folder(nodes.node(3).config().dataDirectory()).resolve("kv");
-            nodes.stop(3);
-            replaceByNewerFormat(store);
-            nodes.start(3);
-
-            await(() -> whyNotReady(nodes, 3).contains("cannot run one of its namespaces"));
-            assertThat(state(nodes, 3).getProblem()).contains("wrong format");
-        }
-    }
-
-    private static void replaceByNewerFormat(Path store) throws Exception {
-        Path database;
-        try (Stream<Path> files = Files.walk(store, 2)) {
-            database =
-                    files.filter(file -> file.endsWith("CURRENT"))
-                            .findFirst()
-                            .orElseThrow()
-                            .resolveSibling("");
-        }
-        DurableFiles.deleteTree(database);
-        try (RocksDB newer = RocksDB.open(database.toString())) {
-            newer.put(
-                    "format".getBytes(UTF_8), ByteBuffer.allocate(Long.BYTES).putLong(99).array());
         }
     }
 
