@@ -26,14 +26,19 @@ import java.util.Optional;
  * Verifies the archives of a cluster's namespaces. A damaged one does not hide the others.
  *
  * @param ageMax an archive that ends longer ago is stale
+ * @param logInterval the time between two uploads, as far as it is known
  */
 public record Verification(
-        ArchiveOptions options, Optional<RestorePoint> since, Duration ageMax, PrintWriter err) {
+        ArchiveOptions options,
+        Optional<RestorePoint> since,
+        Duration ageMax,
+        Duration logInterval,
+        PrintWriter err) {
 
     /** Without a heartbeat for so long, no node is about to upload the end of a log. */
     private static final long SILENCE_MILLIS = 60_000;
 
-    /** How long after a heartbeat the writes that it announces are waited for. */
+    /** How long the writes that a heartbeat announces are waited for, beyond the interval. */
     private static final long UPLOAD_MILLIS = 5_000;
 
     private static final Duration POLL = Duration.ofSeconds(1);
@@ -90,7 +95,7 @@ public record Verification(
             if (!freshness.isBehind()
                     || freshness.staleness(now, ageMax).isEmpty()
                     || Math.abs(now.toEpochMilli() - heartbeat.orElseThrow().timeMillis())
-                            > UPLOAD_MILLIS) {
+                            > logInterval.toMillis() + UPLOAD_MILLIS) {
                 return coverage;
             }
             Uninterruptibles.sleepUninterruptibly(POLL);
@@ -129,6 +134,7 @@ public record Verification(
                                         point.equals(RestorePoint.LATEST)
                                                 || point instanceof RestorePoint.Time),
                         ageMax,
+                        logInterval,
                         err);
         ClusterArchives cluster = catalogOf(ofDefault, first);
         for (Namespace entry : cluster.namespaces()) {

@@ -93,7 +93,8 @@ final class BackupVerifyCommand extends ArchiveCommand {
         try (BackupStore store = store(location)) {
             Archive archive = archiveIn(store, location);
             Verification verification =
-                    new Verification(options, Optional.ofNullable(since), ageMax(), err());
+                    new Verification(
+                            options, Optional.ofNullable(since), ageMax(), logInterval(), err());
             boolean isNarrowed =
                     namespace().isPresent() || GivenOptions.of(spec).has(Uses.NAMESPACE);
             List<Verification.Result> results =
@@ -111,9 +112,11 @@ final class BackupVerifyCommand extends ArchiveCommand {
         if (maxAge != null) {
             return OptionValues.time(MAX_AGE, maxAge);
         }
-        return DELAY_MAX.plus(
-                config().map(read -> BackupConfig.logInterval(read.values()).multipliedBy(2))
-                        .orElse(Duration.ZERO));
+        return DELAY_MAX.plus(logInterval().multipliedBy(2));
+    }
+
+    private Duration logInterval() {
+        return config().map(read -> BackupConfig.logInterval(read.values())).orElse(Duration.ZERO);
     }
 
     private int verifyFile(String name) throws IOException {

@@ -48,7 +48,8 @@ record CheckScope(List<NamespaceStatus> namespaces, List<String> leftOut) {
                 servers.stream().filter(endpoints.target().endpoints()::contains).toList();
         CheckScope scope =
                 servers.isEmpty() ? NONE : of(endpoints, given.isEmpty() ? servers : given);
-        boolean isAlone = replies.values().stream().allMatch(StatusReply::getOnlyNamespace);
+        // Nodes of earlier releases do not say so, but have the same catalog.
+        boolean isAlone = replies.values().stream().anyMatch(StatusReply::getOnlyNamespace);
         return scope.equals(DENIED) && isAlone ? NONE : scope;
     }
 

@@ -57,14 +57,16 @@ public record RunningQuorum(
                 .collect(Collectors.toSet());
     }
 
-    /** During a move, a replica has its old role until it reports the new one. */
+    /** During a move, a replica has its old role until it runs, and reports the new one. */
     private static boolean isVoter(ReplicaStatus replica, Namespace entry) {
         boolean votes = replica.getState().getVotes();
         return switch (replica.getCourse()) {
             case JOINING -> votes;
             case LEAVING ->
                     entry.getLeavingList().contains(replica.getNode())
-                            && (votes || replica.getState().getEngine().isEmpty());
+                            && (votes
+                                    || replica.getState().getEngine().isEmpty()
+                                    || !replica.getState().getProblem().isEmpty());
             case STAYING, UNRECOGNIZED -> true;
         };
     }

@@ -1,0 +1,27 @@
+package io.quorate.server.placement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.admin.v1.NamespaceStatus;
+import io.quorate.admin.v1.ReplicaStatus;
+import org.junit.jupiter.api.Test;
+
+class RunningQuorumTest {
+
+    @Test
+    void aLeavingReplicaThatHasFailedIsStillAVoter() {
+        NamespaceStatus.Builder shop = NamespaceStatus.newBuilder();
+        shop.getEntryBuilder().addLeaving(1);
+        ReplicaStatus.Builder leaving =
+                shop.addReplicasBuilder()
+                        .setNode(1)
+                        .setUp(true)
+                        .setCourse(ReplicaStatus.Course.LEAVING);
+        leaving.getStateBuilder().setEngine("raft");
+        assertThat(RunningQuorum.of(shop.build()).voters()).isEmpty();
+
+        leaving.getStateBuilder().setProblem("its store is damaged");
+        assertThat(RunningQuorum.of(shop.build()).voters()).containsExactly(1);
+        assertThat(RunningQuorum.of(shop.build()).running()).isEmpty();
+    }
+}
