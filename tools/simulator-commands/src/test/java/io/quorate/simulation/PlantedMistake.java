@@ -27,7 +27,7 @@ record PlantedMistake(String name, String file, String right, String wrong, bool
                     .was("closing = null; listener.reopened(closed, reopen.reason());")
                     .is("listener.reopened(closed, reopen.reason());"),
             in("GenerationMachine", "the next generation begins where the last command was")
-                    .was("position, lastCommand, open.versions()")
+                    .was("position, Math.max(first, lastCommand), open.versions()")
                     .is("lastCommand, lastCommand, open.versions()"),
             in("RunningGeneration", "a command without effect is reported as decided")
                     .was("if (decided.result().equals(Seal.VOID))")
