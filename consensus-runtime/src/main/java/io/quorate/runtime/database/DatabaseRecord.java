@@ -41,7 +41,7 @@ public final class DatabaseRecord {
     private long restoringAt;
 
     /** The data with which this replica has begun as a founder. */
-    private Optional<Origin> origin = Optional.empty();
+    private volatile Optional<Origin> origin = Optional.empty();
 
     private DatabaseRecord(Storage storage, int group) {
         this.storage = storage;
@@ -118,16 +118,21 @@ public final class DatabaseRecord {
         store();
     }
 
-    synchronized Optional<Origin> origin() {
+    /** Never blocks. */
+    Optional<Origin> origin() {
         return origin;
     }
 
     synchronized void beginWith(Origin confirmed) {
+        store(Optional.of(confirmed));
         origin = Optional.of(confirmed);
-        store();
     }
 
     private void store() {
+        store(origin);
+    }
+
+    private void store(Optional<Origin> begun) {
         storage.putNote(
                 key,
                 Fields.write(
@@ -141,7 +146,7 @@ public final class DatabaseRecord {
                             out.writeLong(restoredAt);
                             Fields.bytes(out, restoredMark);
                             out.writeLong(restoringAt);
-                            Origin.write(out, origin);
+                            Origin.write(out, begun);
                         }));
     }
 
