@@ -124,11 +124,21 @@ class ReleasedApiIT {
                     (call instanceof JApiConstructor ? "<init>" : call.getName())
                             + "/"
                             + call.getParameters().size();
-            if (!marks.cover(name, member) && !isNewAccessor(name, call)) {
+            if (!marks.cover(name, member) && !isNewAccessor(name, call) && !wasHidden(call)) {
                 describe(name + "#" + member, call, found);
             }
         }
         return found.stream();
+    }
+
+    private static boolean wasHidden(JApiBehavior call) {
+        return call.getAccessModifier()
+                .getOldModifier()
+                .filter(
+                        old ->
+                                old == AccessModifier.PRIVATE
+                                        || old == AccessModifier.PACKAGE_PROTECTED)
+                .isPresent();
     }
 
     /** Protobuf adds these for a new field, to an interface that only its classes implement. */

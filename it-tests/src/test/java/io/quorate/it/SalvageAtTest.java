@@ -71,7 +71,7 @@ class SalvageAtTest {
     }
 
     @Test
-    void aStateOnDiskGetsItsTimeFromTheLog() throws Exception {
+    void aStateOnDiskGetsItsTimeFromTheLogAndNeverBeginsEmpty() throws Exception {
         try (ReplicaGroup group = group("group", "raft")) {
             group.start(
                     1, new FileJournal(directory.resolve("state")), group.members().subList(0, 1));
@@ -83,7 +83,9 @@ class SalvageAtTest {
             join(group.replica(1).submit(Bytes.utf8("third")));
             group.stop(1);
 
-            assertThat(Backups.salvageAt(next(), between, group.folder(1))).isLessThan(snapshot);
+            // The log still begins at position 1, but not with the data that the state had then.
+            assertThatThrownBy(() -> Backups.salvageAt(next(), between, group.folder(1)))
+                    .hasMessageContaining("they cover position " + snapshot);
             assertThat(Backups.salvageAt(next(), afterSnapshot, group.folder(1)))
                     .isEqualTo(snapshot);
         }

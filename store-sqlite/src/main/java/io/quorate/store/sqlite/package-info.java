@@ -3,7 +3,8 @@
  *
  * <ul>
  *   <li>Commands run on the one {@code Writer}. {@code DeterministicFunctions} replaces the clock
- *       and refuses chance, and {@code DeferredKeys} checks foreign keys after each command.
+ *       and refuses chance, and {@code DeferredKeys} checks foreign keys after each command. {@code
+ *       Schema} tells them what is defined.
  *   <li>Commands and queries get a {@code GuardedConnection}, which tells rejections from failures,
  *       and lets only the statements of {@code SqlRules} pass.
  *   <li>Queries, a {@code DatabaseCopy} and the {@code CanonicalForm} use the {@code Readers}.
