@@ -64,6 +64,9 @@ public final class ReservedGroups {
     /** The requests of a replica that has lost its data, for a state to join again from. */
     public static final int REJOIN = REPAIR + 8;
 
+    /** Bytes without a meaning, with which a transport tests that a link carries large packets. */
+    public static final int PADDING = REPAIR + 31;
+
     /**
      * Requests between the replicas of group 0 that are not for its engine, such as an operator's.
      * Each further group has the next number.

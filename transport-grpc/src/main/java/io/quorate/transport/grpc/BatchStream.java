@@ -39,7 +39,7 @@ final class BatchStream extends InputStream implements Drainable, KnownLength {
         return new BatchStream(List.of(), ping);
     }
 
-    private BatchStream(List<Envelope> batch, long ping) {
+    BatchStream(List<Envelope> batch, long ping) {
         this.batch = batch;
         this.ping = ping;
         int bytes = ping == 0 ? 0 : PING_BYTES;

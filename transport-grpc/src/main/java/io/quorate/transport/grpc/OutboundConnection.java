@@ -42,6 +42,9 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
 
     private static final int BEAT_BYTES_MAX = 1_024;
 
+    /** A batch of this size fits into a packet of any link. */
+    private static final int SMALL_BYTES_MAX = 1_024;
+
     /** The shortest interval between HTTP/2 keep-alive pings that gRPC accepts. */
     private static final long HTTP_KEEPALIVE_MIN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -73,6 +76,11 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
 
     private int silentIntervalsMax;
     private long intervals;
+
+    /**
+     * Whether a batch since the last ping may have filled a packet. The next ping then comes early.
+     */
+    private boolean hasSentLarge;
 
     OutboundConnection(
             StreamOutbound owner, Link link, Channel channel, GrpcContext context, EventLoop loop) {
@@ -181,7 +189,9 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
 
     void send(List<Envelope> batch) {
         if (call != null) {
-            call.sendMessage(new BatchStream(batch));
+            BatchStream stream = new BatchStream(batch);
+            hasSentLarge |= stream.available() > SMALL_BYTES_MAX;
+            call.sendMessage(stream);
         }
     }
 
@@ -226,8 +236,28 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
             owner.onLost(this, refusal.get());
             return;
         }
-        established = true;
         startKeepaliveTimer(theirs.get().keepaliveMillis());
+        sendPadding();
+    }
+
+    /** The connection is established once the ping behind the padding is echoed. */
+    private void sendPadding() {
+        if (call != null && owner.isCurrent(this)) {
+            ping = System.nanoTime() | 1;
+            call.sendMessage(new BatchStream(owner.padding(), ping));
+            handshake =
+                    loop.schedule(
+                            () -> owner.onLost(this, "no answer after the handshake"),
+                            context.settings().keepaliveTimeoutNanos(),
+                            TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void establish() {
+        if (handshake != null) {
+            handshake.cancel(false);
+        }
+        established = true;
         sendPing();
         owner.onConnected(this);
     }
@@ -264,7 +294,18 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         if (silentIntervals > silentIntervalsMax) {
             owner.onLost(
                     this, "node " + link.peer() + " is silent although the connection is open");
-        } else if (++intervals % INTERVALS_PER_PING == 0 || !link.isRoundTripSteady()) {
+        } else if (established && channel == Channel.MESSAGES) {
+            onPingInterval();
+        }
+    }
+
+    private void onPingInterval() {
+        if (ping != 0 || !isReady()) {
+            link.pingIsLate();
+        } else if (++intervals % INTERVALS_PER_PING == 0
+                || hasSentLarge
+                || !link.isRoundTripSteady()) {
+            hasSentLarge = false;
             sendPing();
         }
     }
@@ -281,8 +322,12 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     public void onMessage(Beat beat) {
         silentIntervals = 0;
         if (ping != 0 && beat.getAsked() == ping) {
-            link.answered(System.nanoTime() - ping);
             ping = 0;
+            if (established) {
+                link.answered(System.nanoTime() - beat.getAsked());
+            } else {
+                establish();
+            }
         }
         if (call != null) {
             call.request(1);

@@ -160,6 +160,15 @@ final class StreamOutbound implements Outbound {
         }
     }
 
+    boolean isCurrent(OutboundConnection source) {
+        return source == connection;
+    }
+
+    /** See {@link OutboundState#padding}. */
+    List<Envelope> padding() {
+        return state.padding();
+    }
+
     void onReady(OutboundConnection source) {
         if (source == connection) {
             drain();

@@ -162,11 +162,13 @@ public final class Inbound {
 
     /**
      * Reports that a peer has connected, and so is up: this node reconnects to it without back-off.
+     * If it is connected already, it tests that connection, since the peer has lost its own.
      */
     public void entered(NodeId from) {
         Link link = links.apply(from);
         if (link != null) {
             link.nudge();
+            link.pad(Channel.MESSAGES);
         }
     }
 
@@ -222,13 +224,21 @@ public final class Inbound {
             InboundLane lane,
             Inflow flow,
             List<Envelope> batch) {
+        if (batch.size() == 1 && Padding.is(batch.get(0))) {
+            // The ping behind it must not wait for a delivery on an earlier connection.
+            return;
+        }
         Accepted accepted = new Accepted();
         lane.deliver(
                 flow, isNewest -> listeners.deliver(channel, batch, presented, isNewest, accepted));
         Link link = links.apply(from);
         if (link != null) {
             link.received(accepted.envelopes, accepted.bytes);
-            link.dropped(batch.size() - accepted.envelopes);
+            if (accepted.envelopes < batch.size()) {
+                link.dropped(
+                        batch.stream().filter(each -> !Padding.is(each)).count()
+                                - accepted.envelopes);
+            }
         }
     }
 

@@ -36,6 +36,7 @@ public final class Link {
     private final LongAdder dropped = new LongAdder();
     private final LongAdder connects = new LongAdder();
     private final RoundTrips roundTrips = new RoundTrips();
+    private volatile Optional<Padding> padding = Optional.empty();
     private volatile Runnable onUnreachable = () -> {};
     private final @Nullable String configured;
     private volatile String listed;
@@ -96,7 +97,8 @@ public final class Link {
     }
 
     /** Starts to connect on both channels. */
-    void open(Network.Running network) {
+    void open(Network.Running network, LocalNode local) {
+        padding = Optional.of(new Padding(local, peer));
         Outbound forMessages = network.outbound(this, Channel.MESSAGES);
         Outbound forBulk = network.outbound(this, Channel.BULK);
         messages = forMessages;
@@ -156,8 +158,28 @@ public final class Link {
         return taken;
     }
 
+    /**
+     * Records that a ping on the channel for messages is late, although the peer's keep-alives
+     * arrive. Either the link is busy, or it loses large packets. In that case the bulk connection
+     * must stop too, or its small messages would keep a leader that cannot replicate.
+     */
+    public void pingIsLate() {
+        pad(Channel.BULK);
+    }
+
+    /**
+     * Sends {@link Padding} on a channel, which stalls its connection if large packets are lost.
+     */
+    void pad(Channel channel) {
+        Outbound outbound = channel == Channel.BULK ? bulk : messages;
+        if (outbound != null) {
+            padding.flatMap(each -> each.takeIfDue(channel)).ifPresent(outbound::offer);
+        }
+    }
+
     /** Records that a handshake with the peer has succeeded. */
     public void connected(Channel channel) {
+        padding.ifPresent(each -> each.onConnected(channel));
         if (channel == Channel.MESSAGES) {
             synchronized (this) {
                 wasUp = true;
@@ -185,6 +207,7 @@ public final class Link {
      * @param why the reason, as free text for operators
      */
     public synchronized void disconnected(Channel channel, String why) {
+        padding.ifPresent(each -> each.onDisconnected(channel));
         if (channel != Channel.MESSAGES) {
             return;
         }
@@ -232,11 +255,15 @@ public final class Link {
 
     /** Counts a batch that was passed to the network. */
     public void sent(List<Envelope> batch) {
+        int envelopes = 0;
         long bytes = 0;
         for (Envelope envelope : batch) {
-            bytes += envelope.payload().size();
+            if (!Padding.is(envelope)) {
+                envelopes++;
+                bytes += envelope.payload().size();
+            }
         }
-        sent.add(batch.size());
+        sent.add(envelopes);
         sentBytes.add(bytes);
         batches.increment();
     }

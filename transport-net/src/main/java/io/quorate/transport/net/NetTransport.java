@@ -135,7 +135,7 @@ public final class NetTransport implements Transport {
             Network.Running started = network.start(address, inbound);
             synchronized (this) {
                 running = started;
-                links.values().forEach(link -> link.open(started));
+                links.values().forEach(link -> link.open(started, local));
             }
         }
         LOG.info("node {} listens for peers at {}", self(), address());
@@ -223,7 +223,7 @@ public final class NetTransport implements Transport {
             links.put(id, link);
             Network.Running now = running;
             if (now != null) {
-                link.open(now);
+                link.open(now, local);
             }
         } else if (!known.listed().equals(where)) {
             known.moveTo(where);

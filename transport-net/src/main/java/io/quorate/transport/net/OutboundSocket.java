@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutboundSocket {
 
+    /** After how many keep-alive intervals without an echo a ping is late. */
+    private static final int LATE_INTERVALS = 2;
+
     private final Link link;
     private final Channel channel;
     private final SocketNetwork.Parts parts;
@@ -125,6 +128,29 @@ final class OutboundSocket {
         }
     }
 
+    /** Sends {@link OutboundState#padding}, and waits until it has arrived. */
+    void sendPadding(SocketProtocol.Connection connection, List<Envelope> padding)
+            throws IOException {
+        Runnable timeOut = () -> abort("no answer after the handshake");
+        Future<?> timer =
+                parts.threads()
+                        .timer()
+                        .schedule(
+                                timeOut,
+                                local.settings().keepaliveTimeoutNanos(),
+                                TimeUnit.NANOSECONDS);
+        try {
+            long behind = System.nanoTime() | 1;
+            connection.send(padding);
+            connection.sendKeepalive(behind);
+            while (connection.receiveKeepalive() != behind) {
+                // An earlier keep-alive.
+            }
+        } finally {
+            timer.cancel(false);
+        }
+    }
+
     /** Sends batches from the queue, and keep-alives, until the connection fails. */
     void send(SocketProtocol.Connection connection) throws IOException, InterruptedException {
         NetSettings settings = local.settings();
@@ -150,11 +176,17 @@ final class OutboundSocket {
 
     /** Receives the peer's keep-alives and measures round trips, until the connection fails. */
     void receive(SocketProtocol.Connection connection) {
+        long echoNanos = System.nanoTime();
         try {
             while (failure == null) {
                 long echo = connection.receiveKeepalive();
+                long now = System.nanoTime();
                 if (echo != 0 && ping.compareAndSet(echo, 0) && channel == Channel.MESSAGES) {
-                    link.answered(System.nanoTime() - echo);
+                    echoNanos = now;
+                    link.answered(now - echo);
+                } else if (channel == Channel.MESSAGES
+                        && now - echoNanos > LATE_INTERVALS * local.settings().keepaliveNanos()) {
+                    link.pingIsLate();
                 }
             }
         } catch (SocketTimeoutException e) {

@@ -2,6 +2,8 @@ package io.quorate.transport.net;
 
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -27,6 +29,9 @@ public final class OutboundState {
 
     private boolean isConnected;
     private long connectedNanos;
+
+    /** When the current attempt sent its padding; empty before, and once that has arrived. */
+    private OptionalLong paddedNanos = OptionalLong.empty();
 
     /** From when on the loss of a connection is followed by an attempt without delay. */
     private long promptRetryNanos = System.nanoTime();
@@ -60,8 +65,19 @@ public final class OutboundState {
         return queue;
     }
 
+    /**
+     * Returns the batch to send right after the handshake, with a ping behind it. It fills a
+     * packet, so the echo shows that the link carries large ones. Wait for the echo for {@code
+     * keepalive_timeout}, and only then call {@link #onConnected}.
+     */
+    public List<Envelope> padding() {
+        paddedNanos = OptionalLong.of(System.nanoTime());
+        return List.of(Padding.envelope(local, link.peer()));
+    }
+
     /** Records that the handshake has succeeded. */
     public void onConnected() {
+        paddedNanos = OptionalLong.empty();
         isConnected = true;
         connectedNanos = System.nanoTime();
         loggedReason = "";
@@ -81,6 +97,24 @@ public final class OutboundState {
      * @return how long to wait before the next attempt, in nanoseconds
      */
     public long onFailed(String why) {
+        if (!isPaddingLost()) {
+            return fail(why);
+        }
+        link.pad(channel == Channel.BULK ? Channel.MESSAGES : Channel.BULK);
+        return fail(
+                "node "
+                        + link.peer()
+                        + " answers small packets, but large ones do not reach it; a wrong MTU is a likely cause");
+    }
+
+    /** Either side may be the first to give up, each for a reason of its own. */
+    private boolean isPaddingLost() {
+        return paddedNanos.isPresent()
+                && System.nanoTime() - paddedNanos.getAsLong()
+                        > local.settings().keepaliveTimeoutNanos() / 2;
+    }
+
+    private long fail(String why) {
         boolean wasConnected = isConnected;
         long waitNanos = wasConnected ? waitAfterLoss() : backoff.next();
         BiConsumer<String, Object[]> log = why.equals(loggedReason) ? LOG::debug : LOG::info;
@@ -128,6 +162,7 @@ public final class OutboundState {
     }
 
     private void disconnect(String why) {
+        paddedNanos = OptionalLong.empty();
         isConnected = false;
         link.dropped(queue.close());
         link.disconnected(channel, why);

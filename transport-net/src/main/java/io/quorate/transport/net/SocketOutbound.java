@@ -125,6 +125,7 @@ final class SocketOutbound implements Outbound {
         queue.open();
         try {
             SocketProtocol.Connection connection = socket.connect();
+            socket.sendPadding(connection, state.padding());
             state.onConnected();
             parts.threads().start(threadName + "-keepalive", () -> socket.receive(connection));
             socket.send(connection);
