@@ -185,6 +185,7 @@ public final class Group implements AutoCloseable {
         TimeoutConcern timeouts = new TimeoutConcern();
         engine.addListener(timeouts);
         addConcerns(timeouts::concerns);
+        addConcerns(() -> LinkConcerns.of(context.self(), context.transport().links()));
     }
 
     private Digests newDigests(ReplicaSessions created, Duration interval) {

@@ -8,8 +8,8 @@
  *   <li>Operations: {@code Administration} runs each as a sequence of {@link Operations}. {@code
  *       ForwardedOperations} takes these to the leader, where {@link LeaderOperations} performs
  *       them.
- *   <li>Concerns: {@code LaggingMembers}, {@link RemovalWatch}, {@code SnapshotConcern}, {@code
- *       StallConcern}, {@code StalledEngineChange}.
+ *   <li>Concerns: {@code LaggingMembers}, {@code LinkConcerns}, {@link RemovalWatch}, {@code
+ *       SnapshotConcern}, {@code StallConcern}, {@code StalledEngineChange}.
  *   <li>The log: {@link EventLog}, and {@link EventSummary} on a node with many groups.
  * </ul>
  */
