@@ -10,6 +10,7 @@ import io.quorate.raft.core.RaftConfig.Flow;
 import io.quorate.raft.core.RaftConfig.Retention;
 import io.quorate.raft.core.RaftConfig.Timing;
 import io.quorate.runtime.core.CatchUpLog;
+import io.quorate.runtime.core.DiskProgress;
 import io.quorate.runtime.core.LeaseSettings;
 import io.quorate.runtime.core.Priority;
 import java.time.Duration;
@@ -62,7 +63,7 @@ final class RaftSettings {
                         "The longest wait for a leader before an election."),
                 duration(
                         STALL,
-                        5_000,
+                        DiskProgress.STALL_TIMEOUT.toMillis(),
                         100,
                         600_000,
                         "How long a node keeps leading, or answering heartbeats, while its disk"

@@ -7,6 +7,8 @@ import io.quorate.api.ConsensusError;
 import io.quorate.paxos.core.PaxosMessage.Promise;
 import io.quorate.paxos.core.PaxosMessage.Report;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.DiskProgress;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -55,14 +57,13 @@ final class Acceptor implements Records.Replay {
 
     private long unsyncedBytes;
 
-    /** How long records have waited since the last sync. */
-    private long ticksWithoutSync;
-
-    private long lastSyncTicks;
+    private final DiskProgress disk = new DiskProgress();
+    private final long stallTicksMax;
 
     private record Unsynced(long lsn, int bytes) {}
 
-    Acceptor(PaxosConfig config) {
+    Acceptor(PaxosConfig config, Duration tick) {
+        this.stallTicksMax = DiskProgress.stallTicks(tick);
         this.config = config;
         this.slots = new SlotTable(config.cacheBytes());
     }
@@ -195,16 +196,17 @@ final class Acceptor implements Records.Replay {
     // ---- promising and accepting ----
 
     void onTick() {
-        ticksWithoutSync = unsynced.isEmpty() ? 0 : ticksWithoutSync + 1;
+        disk.onTicks(1, !unsynced.isEmpty());
     }
 
     void onDurable(long lsn) {
         check(lsn <= newestLsn, "durable before sent: record %d, newest is %d", lsn, newestLsn);
-        lastSyncTicks = lsn > durableLsn ? ticksWithoutSync : lastSyncTicks;
+        if (lsn > durableLsn) {
+            disk.onSynced();
+        }
         durableLsn = Math.max(durableLsn, lsn);
         while (!unsynced.isEmpty() && unsynced.getFirst().lsn() <= durableLsn) {
             unsyncedBytes -= unsynced.removeFirst().bytes();
-            ticksWithoutSync = 0;
         }
     }
 
@@ -322,13 +324,17 @@ final class Acceptor implements Records.Replay {
 
     /** Whether records wait, and no sync has ended for a long time. */
     boolean isDiskStalled() {
-        return ticksWithoutSync >= STALL_TIMEOUTS * config.electionTicks();
+        return disk.waitedTicks() >= ticksOf(STALL_TIMEOUTS);
     }
 
     /** Whether the disk has stalled for so long that it is unlikely to be merely slow. */
     boolean isDiskHung() {
-        return ticksWithoutSync
-                >= Math.max(HUNG_TIMEOUTS * config.electionTicks(), 2 * lastSyncTicks);
+        return disk.waitedTicks() >= Math.max(ticksOf(HUNG_TIMEOUTS), 2 * disk.lastSyncTicks());
+    }
+
+    /** Long election timeouts suit long links, and are no reason to wait longer for a disk. */
+    private long ticksOf(long timeouts) {
+        return Math.min(timeouts * config.electionTicks(), stallTicksMax);
     }
 
     /**

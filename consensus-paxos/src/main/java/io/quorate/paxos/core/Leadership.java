@@ -167,10 +167,9 @@ final class Leadership {
         return Optional.ofNullable(next).filter(chosen -> committed() >= chosen.version());
     }
 
-    /** Whether a peer votes, and is nearly up to date. */
-    boolean isNear(NodeId peer) {
-        return configuration.isVoter(peer)
-                && peers.decidedOf(peer) >= committed() - config.window();
+    /** Whether a peer votes, and knows all slots up to this one to be decided. */
+    boolean hasReached(NodeId peer, long slot) {
+        return configuration.isVoter(peer) && peers.decidedOf(peer) >= slot;
     }
 
     /** Whether all proposals are chosen, and all members have been sent the commit position. */

@@ -66,7 +66,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
         this.configurations =
                 new Configurations(
                         Configuration.of(0, 0, initial.members(), rule.among(initial.voters())));
-        this.acceptor = new Acceptor(config);
+        this.acceptor = new Acceptor(config, tick);
         this.learner = new Learner(acceptor, configurations, config);
         this.node =
                 new NodeState(
@@ -77,7 +77,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
         Support support = new Support(acceptor, node.clock(), leasePromise);
         this.timer = new ElectionTimer(node, leader, support, random);
         this.transfer = new LeadershipTransfer(node, tick);
-        PriorityTakeover takeover = new PriorityTakeover(node, leader, transfer);
+        PriorityTakeover takeover = new PriorityTakeover(node, leader, transfer, tick);
         this.memberChange = new MemberChange(config, rule, tick);
         this.reads = new Reads(node, leader, leasePromise, tick, bootId);
         PreparePhase preparing = new PreparePhase(node);

@@ -4,7 +4,9 @@ import io.quorate.api.NodeId;
 import io.quorate.paxos.core.PaxosMessage.PriorityQuery;
 import io.quorate.paxos.core.PaxosMessage.PriorityReply;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.CatchUpWatch;
 import io.quorate.runtime.core.Priority;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,16 +20,25 @@ final class PriorityTakeover {
     private final KnownLeader leader;
     private final LeadershipTransfer transfer;
     private final int priority;
+    private final long tickNanos;
+    private final CatchUpWatch catchUpWatch = new CatchUpWatch();
     private long queryAt;
     private long ballot;
     private @Nullable NodeId best;
     private int bestPriority;
 
-    PriorityTakeover(NodeState node, KnownLeader leader, LeadershipTransfer transfer) {
+    PriorityTakeover(
+            NodeState node, KnownLeader leader, LeadershipTransfer transfer, Duration tick) {
+        this.tickNanos = tick.toNanos();
         this.node = node;
         this.leader = leader;
         this.transfer = transfer;
         this.priority = node.config().priority();
+    }
+
+    /** Takes note of the decided position, and returns the one that a successor must have. */
+    private long goal(long decided) {
+        return catchUpWatch.goalOfRecentLooks(decided, node.clock().now() * tickNanos);
     }
 
     // ---- on the leader ----
@@ -57,6 +68,7 @@ final class PriorityTakeover {
             transfer.begin(successor);
         } else if (now >= queryAt) {
             queryAt = now + electionTicks;
+            goal(leading.committed());
             for (NodeId peer : leading.peers().ids()) {
                 if (transfer.pause().mayYieldTo(peer, now)) {
                     effects.send(peer, new PriorityQuery(ballot, priority));
@@ -82,7 +94,7 @@ final class PriorityTakeover {
                 && reply.ballot() == ballot
                 && reply.priority() > toBeat
                 && transfer.pause().mayYieldTo(from, node.clock().now())
-                && leading.isNear(from)) {
+                && leading.hasReached(from, goal(leading.committed()))) {
             best = from;
             bestPriority = reply.priority();
         }
@@ -96,7 +108,7 @@ final class PriorityTakeover {
                 && priority > query.priority()
                 && transfer.pause().mayClaim(node.clock().now())
                 && leader.is(from, query.ballot())
-                && !node.learner().isBehind()) {
+                && node.learner().applied() >= goal(node.learner().known())) {
             effects.send(from, new PriorityReply(query.ballot(), priority));
         }
     }

@@ -11,6 +11,7 @@ import io.quorate.paxos.core.PaxosMessage.Promise;
 import io.quorate.paxos.core.PaxosMessage.Range;
 import io.quorate.paxos.core.PaxosMessage.Report;
 import io.quorate.runtime.InvariantViolation;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -24,7 +25,7 @@ class CoreChecksTest {
     private static final PaxosConfig CONFIG = Bench.config("majority");
 
     private final Bench bench = Bench.of(3);
-    private final Acceptor acceptor = new Acceptor(CONFIG);
+    private final Acceptor acceptor = new Acceptor(CONFIG, Duration.ofMillis(10));
     private final Configuration initial = Configuration.of(0, 0, Bench.voters(1, 3), "majority");
     private final Configurations configurations = new Configurations(initial);
     private final Learner learner = new Learner(acceptor, configurations, CONFIG);

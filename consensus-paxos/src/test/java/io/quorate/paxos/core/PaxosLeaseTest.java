@@ -226,7 +226,10 @@ class PaxosLeaseTest {
         bench.receive(N2, new PaxosMessage.PriorityReply(ballot(bench), 80));
         List<LeadNow> told = new ArrayList<>();
         for (int i = 0; i < 3 * ELECTION && told.isEmpty(); i++) {
-            accept(bench, N2).read(i, ReadMode.LEASE);
+            Accepted knowing =
+                    new Accepted(
+                            ballot(bench), newestSeq(bench), List.of(), 1, PROMISE_MILLIS, true);
+            bench.receive(N2, knowing).read(i, ReadMode.LEASE);
             bench.receive(N2, new PaxosMessage.PriorityReply(ballot(bench), 80));
             told.addAll(bench.tick(1).take(LeadNow.class));
         }

@@ -27,6 +27,7 @@ import io.quorate.paxos.core.PaxosMessage.Prepare;
 import io.quorate.paxos.core.PaxosMessage.Promise;
 import io.quorate.paxos.core.PaxosMessage.Range;
 import io.quorate.paxos.core.PaxosMessage.SnapshotNote;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -173,7 +174,7 @@ class PaxosLogTest {
 
     @Test
     void v42ThePromiseIsTheHighestOfAllRecordsWhateverTheirOrder() {
-        Acceptor acceptor = new Acceptor(Bench.config("majority"));
+        Acceptor acceptor = new Acceptor(Bench.config("majority"), Duration.ofMillis(10));
         acceptor.replay(1, Records.promised(B9));
         acceptor.replay(2, Records.accepted(List.of(item(1, B2, "a"))));
         acceptor.replay(3, Records.promised(B5));

@@ -198,7 +198,7 @@ class PaxosPriorityTest {
         assertThat(bench.core.leadership()).isPresent();
         long third = Ballot.after(own, N2);
         bench.receive(N2, new Accept(third, 1, 0, 0, List.of())).sync().take();
-        bench.receive(N2, new PriorityQuery(third, 49));
+        bench.applied(bench.core.learner().decided()).receive(N2, new PriorityQuery(third, 49));
         assertThat(bench.take(PriorityReply.class)).containsExactly(new PriorityReply(third, 50));
     }
 
@@ -248,6 +248,7 @@ class PaxosPriorityTest {
         for (int i = 0; i < ticks; i++) {
             for (Map.Entry<NodeId, Bench> node : nodes.entrySet()) {
                 Bench bench = node.getValue().sync();
+                bench.applied(bench.core.learner().decided());
                 for (Bench.Sent sent : bench.take()) {
                     nodes.get(sent.to()).receive(node.getKey(), sent.message());
                 }
@@ -269,7 +270,9 @@ class PaxosPriorityTest {
     }
 
     private static List<PriorityReply> repliesOfPriority(Bench bench) {
-        return bench.receive(N2, new PriorityQuery(B2, 49)).take(PriorityReply.class);
+        return bench.applied(bench.core.learner().decided())
+                .receive(N2, new PriorityQuery(B2, 49))
+                .take(PriorityReply.class);
     }
 
     @Test
@@ -290,9 +293,13 @@ class PaxosPriorityTest {
         bench.receive(N2, new PriorityQuery(B2, 50)).receive(N3, new PriorityQuery(B2, 49));
         bench.receive(N2, new PriorityQuery(Ballot.of(1, N2), 49));
         assertThat(bench.take(PriorityReply.class)).isEmpty();
-        bench.receive(N2, new Accept(B2, 2, 0, 8, List.of()))
-                .receive(N2, new PriorityQuery(B2, 49));
-        assertThat(bench.take(PriorityReply.class)).isEmpty();
+        bench.receive(N2, new Accept(B2, 2, 0, 8, List.of()));
+        assertThat(repliesOfPriority(bench)).as("it lacks what is just decided").isNotEmpty();
+        for (int seq = 3; seq < 403; seq += 10) {
+            follow(bench, seq, seq + 10);
+            repliesOfPriority(bench);
+        }
+        assertThat(repliesOfPriority(bench)).as("it has lacked that for long").isEmpty();
     }
 
     @Test

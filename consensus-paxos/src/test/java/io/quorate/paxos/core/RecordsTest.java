@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -64,7 +65,13 @@ class RecordsTest {
         Bytes whole = Records.accepted(ITEMS);
         for (int end = 0; end < whole.size(); end++) {
             Bytes part = whole.slice(0, end);
-            assertThatThrownBy(() -> Records.read(part, new Acceptor(Bench.config("majority"))))
+            assertThatThrownBy(
+                            () ->
+                                    Records.read(
+                                            part,
+                                            new Acceptor(
+                                                    Bench.config("majority"),
+                                                    Duration.ofMillis(10))))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }

@@ -1,5 +1,6 @@
 package io.quorate.raft.core;
 
+import io.quorate.runtime.core.CatchUpWatch;
 import io.quorate.runtime.core.Priority;
 
 /**
@@ -11,6 +12,7 @@ final class Eligibility {
     private final RaftNode node;
     private final Configurations configurations;
 
+    private final CatchUpWatch catchUpWatch = new CatchUpWatch();
     private boolean isApplyStalled;
     private long joinedAt;
 
@@ -94,15 +96,22 @@ final class Eligibility {
      * {@code NO_CLAIM} instead while its state machine lags: if it became leader, clients would
      * have to wait for it to catch up. It does the same for a while after it has given up
      * leadership on request. While its state machine is stalled, it reports 0.
+     *
+     * @param leaderCommit as in the message that is answered
      */
-    int claim() {
+    int claim(long leaderCommit) {
         int priority = isApplyStalled ? 0 : node.config().elections().priority();
-        boolean isReady =
-                node.takeoverPause().mayClaim(node.now())
-                        && node.commitIndex() - node.decisions().applied()
-                                <= PriorityTakeover.LAG_ENTRIES_MAX;
+        boolean isReady = hasCaughtUp(leaderCommit) && node.takeoverPause().mayClaim(node.now());
         return isReady || !Priority.mayLead(priority)
                 ? priority
                 : RaftMessage.AppendEntriesReply.NO_CLAIM;
+    }
+
+    /** A leader names no commit index to a member that needs a snapshot. */
+    private boolean hasCaughtUp(long leaderCommit) {
+        return leaderCommit > 0
+                && node.decisions().applied()
+                        >= catchUpWatch.goalOfRecentLooks(
+                                leaderCommit, node.duration(node.now()).toNanos());
     }
 }

@@ -204,7 +204,7 @@ final class Follower implements Role {
                 append.session(),
                 append.sequence(),
                 node.leasePromise().millis(),
-                node.eligibility().claim());
+                node.eligibility().claim(append.leaderCommit()));
     }
 
     /**
@@ -261,7 +261,7 @@ final class Follower implements Role {
                         append.session(),
                         append.sequence(),
                         node.leasePromise().millis(),
-                        node.eligibility().claim())
+                        node.eligibility().claim(append.leaderCommit()))
                 .sendTo(from, effects);
     }
 

@@ -4,6 +4,7 @@ import static io.quorate.runtime.Invariant.check;
 
 import io.quorate.api.Bytes;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.core.DiskProgress;
 
 /**
  * Writes this node's records, and tracks which of them are durable and whether the disk makes
@@ -13,10 +14,9 @@ import io.quorate.runtime.Effects;
  */
 final class Journal {
 
+    private final DiskProgress progress = new DiskProgress();
     private long newestLsn;
     private long durableLsn;
-    private int stalledTicks;
-    private int syncTicks;
 
     /** Writes a record, and returns its LSN. */
     long write(Bytes record, Effects<?> effects) {
@@ -30,13 +30,12 @@ final class Journal {
         check(lsn <= newestLsn, "record %d is durable, and %d is the newest", lsn, newestLsn);
         if (lsn > durableLsn) {
             durableLsn = lsn;
-            syncTicks = stalledTicks;
-            stalledTicks = 0;
+            progress.onSynced();
         }
     }
 
     void onTick() {
-        stalledTicks = durableLsn < newestLsn ? stalledTicks + 1 : 0;
+        progress.onTicks(1, durableLsn < newestLsn);
     }
 
     long newestLsn() {
@@ -50,12 +49,12 @@ final class Journal {
     /**
      * The number of ticks for which written records have been waiting without any sync completing.
      */
-    int stalledTicks() {
-        return stalledTicks;
+    long stalledTicks() {
+        return progress.waitedTicks();
     }
 
     /** How many ticks the last sync took. */
-    int syncTicks() {
-        return syncTicks;
+    long syncTicks() {
+        return progress.lastSyncTicks();
     }
 }

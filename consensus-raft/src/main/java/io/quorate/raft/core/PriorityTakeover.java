@@ -1,6 +1,7 @@
 package io.quorate.raft.core;
 
 import io.quorate.api.NodeId;
+import io.quorate.runtime.core.CatchUpWatch;
 import io.quorate.runtime.core.Priority;
 import java.util.Optional;
 
@@ -10,14 +11,9 @@ import java.util.Optional;
  */
 final class PriorityTakeover {
 
-    /**
-     * A node counts as caught up if its log and its state machine each lag by at most this many
-     * entries.
-     */
-    static final long LAG_ENTRIES_MAX = 4_096;
-
     private final RaftNode node;
     private final Replication replication;
+    private final CatchUpWatch catchUpWatch = new CatchUpWatch();
     private long nextTick;
 
     PriorityTakeover(RaftNode node, Replication replication) {
@@ -35,12 +31,18 @@ final class PriorityTakeover {
      */
     Optional<NodeId> takeSuccessor() {
         int toBeat = node.config().elections().priority();
-        if (toBeat == Priority.MAX || node.now() < nextTick) {
+        if (toBeat == Priority.MAX) {
+            return Optional.empty();
+        }
+        long goal =
+                catchUpWatch.goalOfRecentLooks(
+                        node.commitIndex(), node.duration(node.now()).toNanos());
+        if (node.now() < nextTick) {
             return Optional.empty();
         }
         NodeId best = null;
         for (NodeId voter : node.configuration().membership().voters()) {
-            if (replication.priority(voter) > toBeat && isReady(voter)) {
+            if (replication.priority(voter) > toBeat && isReady(voter, goal)) {
                 best = voter;
                 toBeat = replication.priority(voter);
             }
@@ -54,8 +56,8 @@ final class PriorityTakeover {
         return Optional.ofNullable(best);
     }
 
-    private boolean isReady(NodeId voter) {
-        return replication.hasReached(voter, node.log().lastIndex() - LAG_ENTRIES_MAX)
+    private boolean isReady(NodeId voter, long goal) {
+        return replication.hasReached(voter, goal)
                 && replication.matchIndex(voter) >= node.log().baseIndex()
                 && !replication.isStalled(voter)
                 && node.takeoverPause().mayYieldTo(voter, node.now());

@@ -194,7 +194,7 @@ final class RaftNode {
      * estimate is capped at the timeout for a stalled disk.
      */
     int syncTicks() {
-        return Math.min(journal.syncTicks(), config.timing().stallTicks());
+        return (int) Math.min(journal.syncTicks(), config.timing().stallTicks());
     }
 
     void onTick(Effects<RaftMessage> effects) {

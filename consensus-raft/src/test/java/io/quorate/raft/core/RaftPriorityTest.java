@@ -10,6 +10,7 @@ import io.quorate.raft.core.RaftMessage.AppendEntriesReply;
 import io.quorate.raft.core.RaftMessage.RequestVote;
 import io.quorate.raft.core.RaftMessage.RequestVoteReply;
 import io.quorate.raft.core.RaftMessage.TimeoutNow;
+import io.quorate.runtime.core.CatchUpWatch;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -100,7 +101,7 @@ class RaftPriorityTest {
     @Test
     void leadershipThatWasGivenAwayOnRequestIsNotClaimedSoon() {
         TestNode node = ofPriority(100).leadAndCommit().transfer(9, 2);
-        node.receive(2, new RequestVote(2, 1, 1, true)).durable();
+        node.applied(1).receive(2, new RequestVote(2, 1, 1, true)).durable();
 
         for (int i = 0; i < 600 * ELECTION_MIN; i++) {
             assertThat(claim(node)).isEqualTo(NO_CLAIM);
@@ -131,13 +132,22 @@ class RaftPriorityTest {
     @Test
     void aNodeWhoseStateLagsMakesNoClaim() {
         TestNode node = ofPriority(100).following(2, 1, 1, 1);
-        for (long last = 1; last <= PriorityTakeover.LAG_ENTRIES_MAX; last++) {
-            node.receive(2, append(1, last, 1, last + 1, 1)).durable();
+        assertThat(claimAt(node, 1)).isEqualTo(NO_CLAIM);
+        assertThat(claimAt(node.applied(1), 2)).as("what is just decided").isEqualTo(100);
+
+        long lagTicks = CatchUpWatch.LAG_MAX.dividedBy(node.raft.duration(1));
+        for (long tick = 0; tick < 2 * lagTicks; tick++) {
+            claimAt(node.tick(1), 2);
         }
+        assertThat(claimAt(node, 2)).as("one entry, for long").isEqualTo(NO_CLAIM);
+    }
 
-        assertThat(claim(node)).isEqualTo(NO_CLAIM);
-
-        assertThat(claim(node.applied(1))).isEqualTo(100);
+    private static int claimAt(TestNode node, long leaderCommit) {
+        return node.forget()
+                .receive(2, append(2, 1, 1, leaderCommit))
+                .durable()
+                .lastSent(AppendEntriesReply.class)
+                .priority();
     }
 
     @Test

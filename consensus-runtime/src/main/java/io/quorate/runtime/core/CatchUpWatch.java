@@ -45,4 +45,15 @@ public final class CatchUpWatch {
         recent.addFirst(oldest);
         return oldest.decided;
     }
+
+    /**
+     * As {@link #goal}, for a caller whose looks are frequent. After a gap in them, it knows
+     * nothing of the recent past, and begins anew.
+     */
+    public long goalOfRecentLooks(long decided, long nowNanos) {
+        if (!recent.isEmpty() && nowNanos - recent.getLast().nanos > LAG_NANOS_MAX) {
+            recent.clear();
+        }
+        return goal(decided, nowNanos);
+    }
 }

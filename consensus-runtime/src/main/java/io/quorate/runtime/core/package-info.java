@@ -14,8 +14,9 @@
  *   <li>Read leases: {@link LeaderLease}, {@link LeasePromise}, {@link LeaseSettings}.
  *   <li>The log: {@link SnapshotInterval} counts the positions between snapshots. {@link LogTail}
  *       and {@link CatchUpLog} keep entries for lagging peers.
- *   <li>Membership changes: {@link CatchUpWatch} says when a new member has caught up, and {@link
- *       VotesLeft} whether enough voters remain.
+ *   <li>Progress: {@link CatchUpWatch} says when a member has caught up, and {@link DiskProgress}
+ *       when a disk has stalled.
+ *   <li>Membership changes: {@link VotesLeft} says whether enough voters remain.
  * </ul>
  */
 @NullMarked

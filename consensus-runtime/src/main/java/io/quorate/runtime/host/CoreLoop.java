@@ -156,7 +156,7 @@ final class CoreLoop<M> implements Loop<M> {
                         lanes,
                         new StallWatch.Parts<>(
                                 owner.state, pipeline, snapshots, this, effects, owner.handOver));
-        this.disk = new DiskWatch(this.log, effects);
+        this.disk = new DiskWatch(this.log, effects, spec.tick());
         this.quietTicksMin =
                 context.host().isPresent() ? electionTicks / HOSTED_TIMERS_PER_ELECTION : 0;
         this.fastForward = new FastForward<>(core, effects, requests, this);
@@ -429,7 +429,7 @@ final class CoreLoop<M> implements Loop<M> {
         log.durable(lsn);
         outbox.durable(log.durableLsn());
         // A sleeping replica gets no tick.
-        disk.onElapsed(0, pipeline.decided());
+        disk.onTicks(0, pipeline.decided());
         step(new Input.Durable<>(lsn));
     }
 
@@ -465,7 +465,7 @@ final class CoreLoop<M> implements Loop<M> {
         snapshots.onTick(lanes.nanoTime());
         sleep.onTicks(due);
         stalls.onElapsed(due * ticks.intervalNanos());
-        disk.onElapsed(due * ticks.intervalNanos(), pipeline.decided());
+        disk.onTicks(due, pipeline.decided());
         roundTrip.onTicks(due, board.core());
         pipeline.cost().onRoundTrip(roundTripNanos());
         probes.onTicks(due);

@@ -4,6 +4,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.core.CatchUpWatch;
 import io.quorate.runtime.host.HostedReplica;
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -33,16 +34,20 @@ final class LeaderBalancer {
      */
     private static final int RETRY_TIMEOUTS = 30;
 
-    /**
-     * A voter that lags by more positions than this is not made the leader, since clients would
-     * wait for it to catch up.
-     */
-    private static final int LAG_MAX = 1_024;
-
     /** If more groups than this lag on a node, no leadership at all is transferred to that node. */
     private static final int LAGGING_MAX = 256;
 
     private record Transfer(HostedGroup group, NodeId target) {}
+
+    /** A voter that has not caught up is not made the leader, since clients would wait for it. */
+    private static final class Progress {
+        final CatchUpWatch watch = new CatchUpWatch();
+
+        /**
+         * The applied position at the last tick, if further commands were decided then; else -1.
+         */
+        long behindAt = -1;
+    }
 
     private final SharedParts node;
     private final Map<Integer, HostedGroup> groups;
@@ -52,11 +57,8 @@ final class LeaderBalancer {
     private final ArrayDeque<Transfer> planned = new ArrayDeque<>();
     private final Map<HostedGroup, Long> failedNanos = new HashMap<>();
 
-    /**
-     * The applied position at the last tick, for each group that had not applied all its decided
-     * commands then. If it has not moved by the next tick, the group counts as lagging.
-     */
-    private final Map<Integer, Long> behindAt = new HashMap<>();
+    /** For each group that is awake or has commands to apply, and knows a leader. */
+    private final Map<Integer, Progress> progress = new HashMap<>();
 
     private final Set<Integer> lagging = new TreeSet<>();
     private int inFlight;
@@ -130,15 +132,29 @@ final class LeaderBalancer {
         EngineStatus status = group == null ? null : group.engine().status();
         led.set(number, status != null && status.leading());
         lagging.remove(number);
-        if (status == null || status.applied() >= status.decided()) {
-            behindAt.remove(number);
-            return isAwake;
+        boolean isBehind = status != null && status.applied() < status.decided();
+        if (status == null || status.leader().isEmpty() || !(isAwake || isBehind)) {
+            progress.remove(number);
+            if (isBehind) {
+                lagging.add(number);
+            }
+            return isAwake || isBehind;
         }
-        boolean isStuck = Objects.equals(behindAt.put(number, status.applied()), status.applied());
-        if (isStuck || status.applied() < status.decided() - LAG_MAX) {
+        Progress own = progress.computeIfAbsent(number, absent -> new Progress());
+        if (status.applied() < goal(number, status)
+                || (isBehind && status.applied() == own.behindAt)) {
             lagging.add(number);
         }
+        own.behindAt = isBehind ? status.applied() : -1;
         return true;
+    }
+
+    /** The position that a member must have to count as caught up. */
+    private long goal(int number, EngineStatus status) {
+        Progress known = progress.get(number);
+        return known == null
+                ? status.decided()
+                : known.watch.goalOfRecentLooks(status.decided(), node.control().nanoTime());
     }
 
     private Stream<HostedGroup> ledGroups() {
@@ -196,7 +212,7 @@ final class LeaderBalancer {
                                 each.id().equals(peer.id())
                                         && each.sinceContactMillis() >= 0
                                         && each.sinceContactMillis() < timeoutMillis / 2
-                                        && each.matched() >= status.decided() - LAG_MAX);
+                                        && each.matched() >= goal(group.number(), status));
     }
 
     private void startTransfers(long nowNanos) {

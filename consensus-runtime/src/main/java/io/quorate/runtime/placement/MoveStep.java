@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongUnaryOperator;
 
 /**
  * One step of a node towards the plan of one group. It reads the plan, asks the group for its
@@ -29,38 +30,36 @@ import java.util.concurrent.CompletionStage;
  */
 final class MoveStep {
 
-    /**
-     * What a step has done.
-     *
-     * @param position a position that the group had decided during the step; 0 if none is known
-     */
-    record Result(boolean hasChanged, boolean hasOpened, long position) {
-        Result at(Confirmed confirmed) {
-            return new Result(hasChanged, hasOpened, confirmed.position());
-        }
-    }
+    /** What a step has done. */
+    record Result(boolean hasChanged, boolean hasOpened) {}
 
-    private static final Result UNCHANGED = new Result(false, false, 0);
-    private static final Result CHANGED = new Result(true, false, 0);
-    private static final Result OPENED = new Result(true, true, 0);
+    private static final Result UNCHANGED = new Result(false, false);
+    private static final Result CHANGED = new Result(true, false);
+    private static final Result OPENED = new Result(true, true);
 
     private final NestedNode node;
     private final NodeId self;
     private final Plan plan;
     private final LocalReplicas replicas;
     private final int group;
-    private final long earlierPosition;
+    private final LongUnaryOperator goals;
 
     /**
-     * @param earlierPosition the {@link Result#position} of the step before
+     * @param goals takes note of a decided position, and returns the one that a replica must have
+     *     to count as caught up
      */
-    MoveStep(NestedNode node, Plan plan, LocalReplicas replicas, int group, long earlierPosition) {
+    MoveStep(
+            NestedNode node,
+            Plan plan,
+            LocalReplicas replicas,
+            int group,
+            LongUnaryOperator goals) {
         this.node = node;
         this.self = node.self();
         this.plan = plan;
         this.replicas = replicas;
         this.group = group;
-        this.earlierPosition = earlierPosition;
+        this.goals = goals;
     }
 
     /** Opening needs no quorum of the plan, so a group serves without one. */
@@ -96,10 +95,7 @@ final class MoveStep {
                             : unchanged();
             case MOVING, SETTLED ->
                     node.confirmMembers(group, plan.nodes())
-                            .thenCompose(
-                                    confirmed ->
-                                            next(wanted, confirmed)
-                                                    .thenApply(result -> result.at(confirmed)));
+                            .thenCompose(confirmed -> next(wanted, confirmed));
         };
     }
 
@@ -143,6 +139,7 @@ final class MoveStep {
 
     private CompletionStage<Result> next(Assignment wanted, Confirmed confirmed) {
         Holding holding = replicas.holding(group);
+        long goal = goals.applyAsLong(confirmed.position());
         Optional<Member> own = confirmed.members().member(self);
         if (own.isEmpty()) {
             if (holding != Holding.NOTHING) {
@@ -156,7 +153,7 @@ final class MoveStep {
         Optional<EngineStatus> status = replicas.status(group);
         if (!own.get().isVoter()
                 && wanted.nodes().contains(self)
-                && status.filter(this::keepsUp).isPresent()) {
+                && status.filter(replica -> replica.applied() >= goal).isPresent()) {
             return node.hasJoined(group)
                     .thenCompose(hasJoined -> hasJoined ? promote(wanted, confirmed) : unchanged());
         }
@@ -176,10 +173,6 @@ final class MoveStep {
                         .filter(member -> !member.id().equals(self))
                         .toList();
         return changed(node.changeMembers(confirmed, others));
-    }
-
-    private boolean keepsUp(EngineStatus status) {
-        return earlierPosition > 0 && status.applied() >= earlierPosition;
     }
 
     /** Takes the place of a voter that the plan does not want, unless the group is to grow. */

@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Membership;
 import io.quorate.api.support.FutureFailure;
+import io.quorate.runtime.core.CatchUpWatch;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.runtime.placement.Assignment.Phase;
 import io.quorate.runtime.placement.LocalReplicas.Holding;
@@ -12,10 +13,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,12 +36,14 @@ public final class ReplicaMover {
 
     /** The steps of a group that is not where it should be. */
     private static final class Progress {
+        /** Only the running step uses it. */
+        final CatchUpWatch watch = new CatchUpWatch();
+
         @Nullable Assignment followed;
         @Nullable Membership members;
         boolean isStepping;
         long pauseNanos;
         long endedNanos;
-        long position;
         Optional<String> problem = Optional.empty();
     }
 
@@ -75,7 +78,7 @@ public final class ReplicaMover {
             } else {
                 hasWork = true;
                 if (!waitsToReopen(known.group())) {
-                    begin(known, members).ifPresent(position -> step(known, position));
+                    begin(known, members).ifPresent(watch -> step(known, watch));
                 }
             }
         }
@@ -102,11 +105,12 @@ public final class ReplicaMover {
                 group, (same, progress) -> progress.isStepping ? progress : null);
     }
 
-    /** The position of the step before, if a step is due. */
-    private synchronized OptionalLong begin(Assignment known, Optional<Membership> members) {
+    /** What the next step needs, if one is due. */
+    private synchronized Optional<CatchUpWatch> begin(
+            Assignment known, Optional<Membership> members) {
         Progress progress = unsettled.computeIfAbsent(known.group(), group -> new Progress());
         if (progress.isStepping) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
         if (!known.equals(progress.followed)
                 || !members.equals(Optional.ofNullable(progress.members))) {
@@ -116,15 +120,16 @@ public final class ReplicaMover {
         }
         if (progress.pauseNanos > 0
                 && nanoTime.getAsLong() - progress.endedNanos < progress.pauseNanos) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
         progress.isStepping = true;
-        return OptionalLong.of(progress.position);
+        return Optional.of(progress.watch);
     }
 
-    private void step(Assignment known, long position) {
+    private void step(Assignment known, CatchUpWatch watch) {
+        LongUnaryOperator goals = decided -> watch.goal(decided, nanoTime.getAsLong());
         CompletableFuture.completedFuture(known)
-                .thenCompose(new MoveStep(node, plan, replicas, known.group(), position)::run)
+                .thenCompose(new MoveStep(node, plan, replicas, known.group(), goals)::run)
                 .whenComplete((result, failure) -> end(known.group(), result, failure));
     }
 
@@ -142,9 +147,7 @@ public final class ReplicaMover {
         if (result != null && result.hasOpened()) {
             openedNanos.put(group, progress.endedNanos);
         }
-        if (result != null && result.position() > 0) {
-            progress.position = result.position();
-        }
+
         progress.problem =
                 Optional.ofNullable(failure)
                         .map(FutureFailure::of)

@@ -115,8 +115,8 @@ class RaftLinksTest {
                         "a stalled disk is not reported",
                         "SNAPSHOT with LEADER_DISK_HUNG",
                         "host/DiskWatch",
-                        "waitedNanos + nanos",
-                        "0"),
+                        "progress.waitedTicks() >= stallTicks",
+                        "false"),
                 arguments(
                         "large messages make a leader look dead",
                         "STEADY_LOAD",

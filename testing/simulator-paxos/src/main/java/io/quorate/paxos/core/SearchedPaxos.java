@@ -244,6 +244,7 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
                 || fieldName.endsWith("Tick")
                 || fieldName.endsWith("Ticks")
                 || fieldName.equals("backoff")
+                || fieldName.equals("catchUpWatch")
                 || fieldName.equals("witness");
     }
 

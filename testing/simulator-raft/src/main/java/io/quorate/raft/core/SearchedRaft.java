@@ -170,6 +170,7 @@ public final class SearchedRaft implements SearchedProtocol<RaftMessage, RaftVie
     public boolean isIgnored(String fieldName) {
         return fieldName.equals("now")
                 || fieldName.equals("backoff")
+                || fieldName.equals("catchUpWatch")
                 || fieldName.endsWith("Tick")
                 || fieldName.endsWith("Ticks");
     }
