@@ -30,10 +30,18 @@ final class CheckLoad {
     /** Counts the starts and stops, so that the timer of an earlier load does nothing. */
     private int loads;
 
+    /** The group that gets the writes instead of the simulator's own. */
+    private Optional<OperatedGroup> other = Optional.empty();
+
     CheckLoad(SimCluster cluster) {
         this.cluster = cluster;
         this.world = cluster.world();
         this.oracle = cluster.oracle();
+    }
+
+    /** Lets the writes of {@link #start} go to a server's group. */
+    void redirect(OperatedGroup group) {
+        other = Optional.of(group);
     }
 
     /** The writes without an outcome. */
@@ -124,7 +132,7 @@ final class CheckLoad {
 
     private void writeEvery(long intervalNanos, int bytes, int load) {
         if (load == loads) {
-            write(bytes);
+            other.ifPresentOrElse(group -> write(group, bytes), () -> write(bytes));
             world.timeline.after(intervalNanos, () -> writeEvery(intervalNanos, bytes, load));
         }
     }
@@ -157,13 +165,26 @@ final class CheckLoad {
         at.run(() -> engine.propose(command).thenAccept(result -> onResult(at, operation, result)));
     }
 
+    private void write(OperatedGroup group, int bytes) {
+        SimProcess at =
+                group.leader().map(id -> cluster.node(id.value() - 1).process()).orElse(null);
+        if (at != null) {
+            int operation = ++lastBegun;
+            at.run(() -> group.write(at.id(), bytes).thenRun(() -> onAcknowledged(operation)));
+        }
+    }
+
+    private void onAcknowledged(int operation) {
+        lastAcknowledged = Math.max(lastAcknowledged, operation);
+        longestPauseNanos = longestPauseNanos();
+        lastSuccessNanos = world.timeline.now();
+    }
+
     private void onResult(SimProcess at, int operation, ProposalResult result) {
         outstanding--;
 
         if (result instanceof ProposalResult.Decided decided) {
-            lastAcknowledged = Math.max(lastAcknowledged, operation);
-            longestPauseNanos = longestPauseNanos();
-            lastSuccessNanos = world.timeline.now();
+            onAcknowledged(operation);
             oracle.acknowledge(at.node().index(), operation, decided.position(), decided.result());
         } else if (result instanceof ProposalResult.Refused) {
             failures++;

@@ -21,6 +21,7 @@ public abstract class Computer {
     private final double clockRate;
     private long pausedUntil;
     private long syncDelayNanos;
+    private long fileDelayNanos;
     private long installNanos;
     private long hangsUntil;
 
@@ -56,6 +57,16 @@ public abstract class Computer {
     /** Makes every sync of the log take {@code nanos} longer. */
     final void slowDownSyncs(long nanos) {
         syncDelayNanos = nanos;
+    }
+
+    /** Makes every use of the disk take {@code nanos} longer: the log, notes and snapshots. */
+    final void slowDownDisk(long nanos) {
+        syncDelayNanos = nanos;
+        fileDelayNanos = nanos;
+    }
+
+    final long fileDelayNanos() {
+        return fileDelayNanos;
     }
 
     final long syncDelayNanos() {

@@ -1,6 +1,9 @@
 package io.quorate.testkit.sim;
 
-/** What an operator asks of a group of five; see {@link Simulation#operating}. */
+/**
+ * What an operator asks of a group of five; see {@link Simulation#operating(GroupOperation,
+ * LastingCondition)}.
+ */
 public enum GroupOperation {
     /** Adds a healthy node as a voter. */
     ADD,
@@ -16,6 +19,15 @@ public enum GroupOperation {
     HAND_OVER,
     /** Takes a snapshot at a healthy follower. */
     SNAPSHOT,
+
+    /** Compares the states. Only the node with the {@link LastingCondition} may be left out. */
+    DIGEST,
+
+    /**
+     * Takes the steps of a backup at a healthy follower: a linearizable read, and then a snapshot
+     * with all that it has seen.
+     */
+    BACKUP,
     /**
      * Changes to another engine of {@link Simulation#changing}. It needs every member, so it may
      * also be refused with a message that names the node.

@@ -7,9 +7,9 @@ package io.quorate.testkit.sim;
 public enum LastingCondition {
     /** 3,000 small commands a second, or as many as fill half of each link. */
     HEAVY_LOAD,
-    /** No sync of the leader ends. */
+    /** Nothing that the leader asks of its disk ends. */
     LEADER_DISK_HUNG,
-    /** No sync of one follower ends. */
+    /** Nothing that one follower asks of its disk ends. */
     FOLLOWER_DISK_HUNG,
     /** The leader's disk has no space left. */
     LEADER_DISK_FULL,

@@ -4,9 +4,15 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
+import io.quorate.api.StateComparison;
+import io.quorate.api.StateComparison.Verdict;
 import io.quorate.api.support.FutureFailure;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,51 +49,90 @@ final class OperationCheck {
     private final SimNode leader;
 
     /**
-     * Healthy followers: the one that the operator asks, and the one that the operation is about.
+     * Healthy followers: the first is asked, and the last is the one that the operation is about.
      */
-    private final SimNode asked;
-
-    private final SimNode subject;
+    private final List<SimNode> healthy;
 
     /** The follower that a condition is about. */
     private final SimNode third;
 
-    private OperationCheck(SimCluster cluster, CheckLoad load, SimNode leader) {
+    private OperationCheck(
+            SimCluster cluster, CheckLoad load, SimNode leader, List<SimNode> voters) {
         this.cluster = cluster;
         this.world = cluster.world();
         this.links = Objects.requireNonNull(world.links);
         this.load = load;
         this.leader = leader;
-        List<SimNode> followers = new ArrayList<>(cluster.nodes());
+        List<SimNode> followers = new ArrayList<>(voters);
         followers.remove(leader);
         SimRandom random = world.random.split("operation");
-        this.asked = followers.remove(random.below(followers.size()));
-        this.subject = followers.remove(random.below(followers.size()));
         this.third = followers.remove(random.below(followers.size()));
+        Collections.rotate(followers, random.below(followers.size()));
+        this.healthy = followers;
     }
 
     /** Empty if the world has failed before a leader was found. */
-    static Optional<OperationCheck> of(SimCluster cluster) {
+    private static Optional<OperationCheck> of(SimCluster cluster) {
         CheckLoad load = new CheckLoad(cluster);
-        return load.settle().map(leader -> new OperationCheck(cluster, load, leader.node()));
+        return load.settle()
+                .map(leader -> new OperationCheck(cluster, load, leader.node(), cluster.nodes()));
     }
 
-    void check(GroupOperation operation, LastingCondition condition) {
+    static void check(SimCluster cluster, GroupOperation operation, LastingCondition condition) {
+        if (operation == GroupOperation.DIGEST) {
+            cluster.world().comparesStates = true;
+            cluster.nodes().forEach(node -> Objects.requireNonNull(node.process()).stop());
+        }
+        of(cluster).ifPresent(check -> check.check(operation, condition));
+    }
+
+    static void check(SimCluster cluster, OperatedGroup group, LastingCondition condition) {
+        CheckLoad load = new CheckLoad(cluster);
+        load.settle();
+        load.redirect(group);
+        load.start(LIGHT_INTERVAL_NANOS);
+        load.pass(3 * SECOND);
+        load.await("the server's group does not serve", CheckLoad.PATIENCE, load.nextSuccess());
+        Function<NodeId, SimNode> node = id -> cluster.node(id.value() - 1);
+        group.leader()
+                .map(node)
+                .filter(any -> !cluster.world().isBroken())
+                .map(
+                        leader ->
+                                new OperationCheck(
+                                        cluster,
+                                        load,
+                                        leader,
+                                        group.voters().stream().map(node).toList()))
+                .ifPresent(check -> check.check(group, condition));
+    }
+
+    /** A learner that falls further and further behind must not become a voter. */
+    static void checkLearnerBehind(SimCluster cluster) {
+        of(cluster).ifPresent(OperationCheck::promoteLearnerBehind);
+    }
+
+    /** A server's operation has several steps, with pauses between them. */
+    private void check(OperatedGroup group, LastingCondition condition) {
+        String what = "the server's operation with " + condition;
+        SimNode afflicted = begin(condition);
+        group.begin(afflicted.id());
+        load.await(
+                what + " does not end",
+                Duration.ofNanos(25 * SECOND + 60 * load.stepNanos()),
+                () -> cluster.pendingGoal().isEmpty());
+        requireShortPause(what, afflicted == leader);
+    }
+
+    private void check(GroupOperation operation, LastingCondition condition) {
+        SimNode subject = healthy.get(healthy.size() - 1);
         world.trace.log(-1, "checks " + operation + " with " + condition);
         switch (operation) {
             case ADD, REPLACE -> run("the preparation", admin -> admin.remove(subject.id()));
             case PROMOTE -> run("the preparation", admin -> admin.demote(subject.id()));
-            case REMOVE, HAND_OVER, SNAPSHOT, CHANGE_ENGINE -> {}
+            case REMOVE, HAND_OVER, SNAPSHOT, DIGEST, BACKUP, CHANGE_ENGINE -> {}
         }
         SimNode afflicted = begin(condition);
-        load.pass(
-                world.random
-                        .split("delay")
-                        .between(
-                                0,
-                                condition == LastingCondition.FOLLOWER_BEHIND
-                                        ? 20 * SECOND
-                                        : 3 * SECOND));
         String what = operation + " with " + condition;
         switch (operation) {
             case ADD -> run(what, admin -> admin.add(member(subject)));
@@ -99,6 +144,19 @@ final class OperationCheck {
             }
             case HAND_OVER -> run(what, GroupAdmin::transferLeadership);
             case SNAPSHOT -> run(what, GroupAdmin::snapshot);
+            case DIGEST ->
+                    run(
+                            what,
+                            admin ->
+                                    asked().digests()
+                                            .compare()
+                                            .thenAccept(found -> requireEqual(found, afflicted)));
+            case BACKUP ->
+                    run(
+                            what,
+                            admin ->
+                                    read(asked())
+                                            .thenCompose(position -> snapshot(admin, position)));
             case CHANGE_ENGINE -> run(what, admin -> changeEngine(admin, afflicted));
         }
         requireShortPause(what, afflicted == leader);
@@ -114,8 +172,7 @@ final class OperationCheck {
         }
     }
 
-    /** A learner that falls further and further behind must not become a voter. */
-    void checkLearnerBehind() {
+    private void promoteLearnerBehind() {
         run("the preparation", admin -> admin.demote(third.id()));
         begin(LastingCondition.FOLLOWER_BEHIND);
         load.pass(10 * SECOND);
@@ -140,6 +197,50 @@ final class OperationCheck {
                                         : CompletableFuture.failedStage(failure));
     }
 
+    private void requireEqual(StateComparison comparison, SimNode afflicted) {
+        for (StateComparison.Result member : comparison.members()) {
+            boolean isExcused =
+                    member.node().equals(afflicted.id())
+                            && member.verdict() == Verdict.NOT_COMPARED
+                            && !member.detail().isEmpty();
+            if (member.verdict() != Verdict.EQUAL && !isExcused) {
+                world.fail("a digest says " + member + cluster.describe());
+            }
+        }
+    }
+
+    /** Repeats a read that is refused, as a replica does during an election. */
+    private CompletionStage<Long> read(SimProcess at) {
+        return at.group()
+                .engine()
+                .read(ReadMode.LINEARIZABLE)
+                .thenCompose(
+                        result ->
+                                result instanceof ReadResult.Ready ready
+                                        ? CompletableFuture.completedStage(ready.position())
+                                        : after(100 * MILLI, at).thenCompose(now -> read(at)));
+    }
+
+    private CompletionStage<?> after(long nanos, SimProcess at) {
+        CompletableFuture<Boolean> due = new CompletableFuture<>();
+        world.timeline.after(nanos, () -> at.run(() -> due.complete(true)));
+        return due;
+    }
+
+    /** A request may share a snapshot that began earlier. */
+    private static CompletionStage<Long> snapshot(GroupAdmin admin, long positionMin) {
+        return admin.snapshot()
+                .thenCompose(
+                        position ->
+                                position >= positionMin
+                                        ? CompletableFuture.completedStage(position)
+                                        : snapshot(admin, positionMin));
+    }
+
+    private SimProcess asked() {
+        return Objects.requireNonNull(healthy.get(0).process());
+    }
+
     private static boolean hasConcern(SimNode node, String kind) {
         SimProcess process = node.process();
         return process != null
@@ -150,7 +251,9 @@ final class OperationCheck {
         return cluster.members().member(node.id()).orElseThrow();
     }
 
-    /** Begins a condition and its load, and returns the node that it is about. */
+    /**
+     * Begins a condition and its load, lets some time pass, and returns the node that it is about.
+     */
     private SimNode begin(LastingCondition condition) {
         SimNode afflicted =
                 switch (condition) {
@@ -163,7 +266,7 @@ final class OperationCheck {
             case HEAVY_LOAD ->
                     intervalNanos =
                             Math.max(HEAVY_INTERVAL_NANOS, 2 * links.nanosFor(COMMAND_BYTES));
-            case LEADER_DISK_HUNG, FOLLOWER_DISK_HUNG -> afflicted.slowDownSyncs(LASTING_NANOS);
+            case LEADER_DISK_HUNG, FOLLOWER_DISK_HUNG -> afflicted.slowDownDisk(LASTING_NANOS);
             case LEADER_DISK_FULL, FOLLOWER_DISK_FULL ->
                     afflicted.disk().failAtRandom(new DiskFaults(0, 0, 0, 1));
             case FOLLOWER_FAR -> links.lengthen(afflicted.index(), 800 * MILLI);
@@ -174,12 +277,14 @@ final class OperationCheck {
             }
         }
         load.start(intervalNanos, bytes);
+        long delayNanosMax = (condition == LastingCondition.FOLLOWER_BEHIND ? 20 : 3) * SECOND;
+        load.pass(world.random.split("delay").between(0, delayNanosMax));
         return afflicted;
     }
 
     private CompletableFuture<?> ask(Function<GroupAdmin, CompletionStage<?>> operation) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
-        SimProcess at = asked.process();
+        SimProcess at = healthy.get(0).process();
         if (at != null) {
             at.run(
                     () ->

@@ -295,7 +295,7 @@ final class SimCluster {
         return workload.isDone() && operator.isDone() && pendingGoal().isEmpty();
     }
 
-    private Optional<String> pendingGoal() {
+    Optional<String> pendingGoal() {
         return world.application == null ? Optional.empty() : world.application.pendingGoal();
     }
 

@@ -60,12 +60,12 @@ final class SimLanes implements Lanes {
 
     @Override
     public void storage(Runnable task) {
-        storage.submit(task);
+        storage.submit(task, process.computer().fileDelayNanos());
     }
 
     @Override
     public void background(Runnable task) {
-        background.submit(task);
+        background.submit(task, process.computer().fileDelayNanos());
     }
 
     /** Runs a task on the lane on which the write-ahead log writes and syncs. */

@@ -39,6 +39,7 @@ final class SimProcess extends ComputerProcess {
 
     private @Nullable Storage storage;
     private @Nullable Group group;
+    private @Nullable SimDigests digests;
     private @Nullable ConsensusEngine engine;
     private boolean running;
 
@@ -116,6 +117,11 @@ final class SimProcess extends ComputerProcess {
         return Objects.requireNonNull(group);
     }
 
+    /** Only if the world {@linkplain World#comparesStates compares states}. */
+    SimDigests digests() {
+        return Objects.requireNonNull(digests);
+    }
+
     void boot() {
         boot(this::open);
     }
@@ -129,10 +135,21 @@ final class SimProcess extends ComputerProcess {
                                     cluster.storageContext(node),
                                     0)
                             .storage();
-            group = cluster.engines().create(this, engineContext(storage), lanes, random());
+            EngineContext context = engineContext(storage);
+            digests = world.comparesStates ? new SimDigests(this, context) : null;
+            group =
+                    cluster.engines()
+                            .create(
+                                    this,
+                                    digests == null ? context : digests.context(),
+                                    lanes,
+                                    random());
             engine = group.engine();
             engine.addListener(this::onEvent);
             group.start();
+            if (digests != null) {
+                digests.start();
+            }
             transport().start();
             running = true;
             repairs.onEngineStarted(this, engine);

@@ -165,20 +165,28 @@ public final class Simulation<M> {
      * election timeouts of up to a second. All nodes must have survived the world's faults.
      */
     public Simulation<M> operating(GroupOperation operation, LastingCondition condition) {
-        return checkingOperations(check -> check.check(operation, condition));
+        return checkingOperations(cluster -> OperationCheck.check(cluster, operation, condition));
     }
 
     /**
-     * As {@link #operating}, but the operator asks to promote a learner that falls further and
-     * further behind, which must not succeed.
+     * As {@link #operating(GroupOperation, LastingCondition)}, for a group of the {@link SimServer}
+     * that this simulation is {@linkplain #running running}. The condition and the load concern
+     * that group.
+     */
+    public Simulation<M> operating(OperatedGroup group, LastingCondition condition) {
+        return checkingOperations(cluster -> OperationCheck.check(cluster, group, condition));
+    }
+
+    /**
+     * As {@link #operating(GroupOperation, LastingCondition)}, but the operator asks to promote a
+     * learner that falls further and further behind, which must not succeed.
      */
     public Simulation<M> promotingALearnerThatFallsBehind() {
         return checkingOperations(OperationCheck::checkLearnerBehind);
     }
 
-    private Simulation<M> checkingOperations(Consumer<OperationCheck> check) {
-        return withOptions(options.withNodes(5, 5))
-                .checkingLinks(List.of(cluster -> OperationCheck.of(cluster).ifPresent(check)));
+    private Simulation<M> checkingOperations(Consumer<SimCluster> check) {
+        return withOptions(options.withNodes(5, 5)).checkingLinks(List.of(check));
     }
 
     private Simulation<M> checkingLinks(List<Consumer<SimCluster>> checks) {

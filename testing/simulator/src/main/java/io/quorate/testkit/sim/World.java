@@ -25,6 +25,9 @@ final class World {
     /** The ordered links of this world; null if it has the hostile network. */
     @Nullable SimLinks links;
 
+    /** Whether the processes that boot from now on have {@link SimDigests}. */
+    boolean comparesStates;
+
     /** How long a state machine takes for one command. */
     long commandNanos;
 

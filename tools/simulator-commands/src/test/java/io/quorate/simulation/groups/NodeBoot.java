@@ -35,7 +35,7 @@ import java.util.function.BiFunction;
 
 /**
  * Starts a {@link GroupNode} or a {@link NestedNode} in a simulated process, or repairs its log.
- * Timeouts and sizes are a fraction of the usual ones.
+ * Unless stated, timeouts and sizes are a fraction of the usual ones.
  */
 public final class NodeBoot {
     static final int SEGMENT_BYTES = 16 << 10;
@@ -84,6 +84,24 @@ public final class NodeBoot {
                     .sorted(Comparator.comparing(EngineProvider::name))
                     .toList();
 
+    /** The timeouts and sizes of a node. */
+    private record Scale(
+            int segmentBytes,
+            Map<String, Map<String, String>> settings,
+            EngineLimits engine,
+            NodeLimits node) {}
+
+    private static final Scale SMALL =
+            new Scale(SEGMENT_BYTES, SETTINGS, ENGINE_LIMITS, NODE_LIMITS);
+
+    /** Those of a real node, but independent of the heap. */
+    private static final Scale USUAL =
+            new Scale(
+                    1 << 20,
+                    Map.of(),
+                    EngineLimits.DEFAULT,
+                    new NodeLimits(32 << 20, 256 << 20, 1, NodeLimits.DEFAULT.silenceTimeout()));
+
     private final SimHost host;
 
     private final ReplicaRuntime.NodePlan plan;
@@ -97,7 +115,8 @@ public final class NodeBoot {
                 host.nodes().get(host.id().value() - 1),
                 host.nodes(),
                 (boot, name) -> transport,
-                removedGroups);
+                removedGroups,
+                SMALL);
     }
 
     private NodeBoot(
@@ -105,11 +124,12 @@ public final class NodeBoot {
             Member self,
             List<Member> nodes,
             BiFunction<UUID, String, Transport> transports,
-            Set<Integer> removedGroups) {
+            Set<Integer> removedGroups,
+            Scale scale) {
         Settings storage =
                 Settings.of(
                         new WalStorageProvider(),
-                        Map.of("segment_bytes", Integer.toString(SEGMENT_BYTES)));
+                        Map.of("segment_bytes", Integer.toString(scale.segmentBytes)));
         Path folder = Path.of(host.folder().description());
         this.host = host;
 
@@ -120,11 +140,11 @@ public final class NodeBoot {
                         nodes,
                         folder,
                         storage,
-                        SETTINGS,
+                        scale.settings,
                         transports,
-                        ENGINE_LIMITS,
+                        scale.engine,
                         SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(2)),
-                        NODE_LIMITS,
+                        scale.node,
                         true,
                         removedGroups);
         this.context = new StorageContext(CLUSTER, host.id(), SharedStorage.OWNER, folder, storage);
@@ -140,9 +160,21 @@ public final class NodeBoot {
     /** As {@link NestedNode#start}, on the transport of the replica beside it. */
     public static NestedNode startNested(
             SimHost host, ReplicaRuntime.Gate outer, NestedNode.LogCheck check) {
+        return startNested(host, outer, check, SMALL);
+    }
+
+    /** As {@link #startNested}, with the usual timeouts and sizes, which suit long links. */
+    public static NestedNode startNestedAsUsual(
+            SimHost host, ReplicaRuntime.Gate outer, NestedNode.LogCheck check) {
+        return startNested(host, outer, check, USUAL);
+    }
+
+    private static NestedNode startNested(
+            SimHost host, ReplicaRuntime.Gate outer, NestedNode.LogCheck check, Scale scale) {
         Member self = NestedNode.voter(host.id());
         NodeBoot boot =
-                new NodeBoot(host, self, List.of(self), NestedNode.transportsOn(outer), Set.of());
+                new NodeBoot(
+                        host, self, List.of(self), NestedNode.transportsOn(outer), Set.of(), scale);
         SharedStorage storage = new SharedStorage(boot.openFiles());
         try {
             return NestedNode.start(boot.plan, boot.environment, storage, check);

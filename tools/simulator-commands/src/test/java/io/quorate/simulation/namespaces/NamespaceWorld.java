@@ -362,6 +362,11 @@ final class NamespaceWorld implements SimServer {
 
     @Override
     public Bytes command(SimRandom draws, long nowMillis) {
+        return put(nowMillis);
+    }
+
+    /** A command for the first group. */
+    static Bytes put(long nowMillis) {
         KvOperation put =
                 new KvOperation.Put("default", Bytes.utf8("key"), Bytes.utf8("at " + nowMillis));
         return KvCommandCodec.encode(
