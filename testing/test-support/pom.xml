@@ -13,7 +13,7 @@
 
   <artifactId>test-support</artifactId>
   <name>Quorate test support</name>
-  <description>What the tests of several modules share: planted mistakes, the agent that checks the threads, and an S3 server.</description>
+  <description>What the tests of several modules share: planted mistakes, the soak, the agent that checks the threads, and an S3 server.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -37,6 +37,10 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -114,6 +114,7 @@ class TidyTest {
                                                 && !name.startsWith("cli/")
                                                 && !name.endsWith("server/log/Logging.java")
                                                 && !name.startsWith("examples/")
+                                                && !name.contains("/testing/soak/")
                                                 && !name.startsWith("testing/testkit/"),
                                 line -> line.contains("System.out") || line.contains("System.err")))
                 .isEmpty();

@@ -4,36 +4,42 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.backup.restore.Coverage;
 import io.quorate.runtime.backup.RestorePoint;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Random;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /** Seeded runs with crashes, elections, lagging replicas, a failing store, and racing uploads. */
 @Tag("slow")
 class BackupSimulationTest extends BackupRig {
+    private static final int WORLDS =
+            Integer.getInteger("quorate.backup.seeds", Boolean.getBoolean("quorate.soak") ? 8 : 3);
     private static final int STEPS = 400;
 
     private Cluster cluster;
     private Random random;
     private int depth;
 
-    static IntStream seeds() {
-        return IntStream.range(
-                0,
-                Integer.getInteger(
-                        "quorate.backup.seeds", Boolean.getBoolean("quorate.soak") ? 8 : 3));
+    @Test
+    @Seeded
+    void whateverIsListedRestoresExactlyAndTheBackupsCatchUp(Seeds seeds) throws IOException {
+        seeds.each(
+                WORLDS,
+                seed -> {
+                    BackupSimulationTest world = new BackupSimulationTest();
+                    world.folder = Files.createDirectory(folder.resolve("seed-" + seed));
+                    world.check(seed);
+                });
     }
 
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void whateverIsListedRestoresExactlyAndTheBackupsCatchUp(int seed) throws IOException {
+    private void check(long seed) throws IOException {
         random = new Random(seed);
         cluster = cluster("interval", "20s", "keep", "60s");
         store.losesAnswer = () -> random.nextInt(30) == 0;

@@ -1,5 +1,7 @@
 package io.quorate.mock.core;
 
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.SimOptions;
 import io.quorate.testkit.sim.Simulation;
@@ -28,12 +30,14 @@ class MockSimulationTest {
     }
 
     @Test
-    void modeQuorumAckSurvivesAllUsualFaults() {
-        simulation(false, Fault.usual()).check(1, IS_SOAK ? 200 : 40);
+    @Seeded
+    void modeQuorumAckSurvivesAllUsualFaults(Seeds seeds) {
+        seeds.each(IS_SOAK ? 200 : 40, seed -> simulation(false, Fault.usual()).check(seed, 1));
     }
 
     @Test
-    void modeImmediateSurvivesFaultsOfTheNetworkAndOfClocks() {
+    @Seeded
+    void modeImmediateSurvivesFaultsOfTheNetworkAndOfClocks(Seeds seeds) {
         Set<Fault> faults =
                 EnumSet.of(
                         Fault.LOSS,
@@ -46,6 +50,6 @@ class MockSimulationTest {
                         Fault.PAUSE,
                         Fault.CLOCK_RATE);
 
-        simulation(true, faults).check(1, IS_SOAK ? 30 : 10);
+        seeds.each(IS_SOAK ? 30 : 10, seed -> simulation(true, faults).check(seed, 1));
     }
 }

@@ -14,6 +14,8 @@ import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -68,28 +71,38 @@ class OneWrongClockTest {
     }
 
     @Test
-    void noDeadlineEndsBeforeItsDurationHasPassed() {
-        int lagging = 0;
-        for (long seed = 1; seed <= WORLDS; seed++) {
-            SplittableRandom random = new SplittableRandom(seed);
-            int size = new int[] {3, 3, 3, 2, 5}[random.nextInt(5)];
-            int[] all = IntStream.rangeClosed(1, size).toArray();
-            begin(size, error(random), random.nextBoolean() ? expiringPut(1) : programCall());
-            for (int step = 0; step < 60; step++) {
-                act(random, all);
-                pass(pick(random, PAUSES));
-            }
-            cluster.clockErrors[1] = size == 2 ? 0 : cluster.clockErrors[1];
-            cluster.start(all);
-            cluster.elect(1 + random.nextInt(size));
-            pass(8_000);
-            succeed(expiringPut(1));
+    @Seeded
+    void noDeadlineEndsBeforeItsDurationHasPassed(Seeds seeds) {
+        AtomicInteger lagging = new AtomicInteger();
+        seeds.each(
+                WORLDS,
+                seed -> {
+                    SplittableRandom random = new SplittableRandom(seed);
+                    int size = new int[] {3, 3, 3, 2, 5}[random.nextInt(5)];
+                    int[] all = IntStream.rangeClosed(1, size).toArray();
+                    begin(
+                            size,
+                            error(random),
+                            random.nextBoolean() ? expiringPut(1) : programCall());
+                    for (int step = 0; step < 60; step++) {
+                        act(random, all);
+                        pass(pick(random, PAUSES));
+                    }
+                    cluster.clockErrors[1] = size == 2 ? 0 : cluster.clockErrors[1];
+                    cluster.start(all);
+                    cluster.elect(1 + random.nextInt(size));
+                    pass(8_000);
+                    succeed(expiringPut(1));
 
-            assertThat(cluster.shortenedMillis()).as("seed " + seed).isLessThan(SHORTENED_MAX);
-            assertThat(timeErrorMillis()).as("seed " + seed).isBetween(-2_100L, 2_100L);
-            lagging += cluster.state.timeOffset().millis() < 0 ? 1 : 0;
-        }
-        assertThat(lagging).as("worlds in which the time fell behind").isGreaterThan(WORLDS / 10);
+                    assertThat(cluster.shortenedMillis())
+                            .as("seed " + seed)
+                            .isLessThan(SHORTENED_MAX);
+                    assertThat(timeErrorMillis()).as("seed " + seed).isBetween(-2_100L, 2_100L);
+                    lagging.addAndGet(cluster.state.timeOffset().millis() < 0 ? 1 : 0);
+                });
+        assertThat(lagging.get())
+                .as("worlds in which the time fell behind")
+                .isGreaterThan(WORLDS / 10);
     }
 
     @Test

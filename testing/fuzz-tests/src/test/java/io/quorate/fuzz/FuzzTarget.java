@@ -3,11 +3,14 @@ package io.quorate.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.quorate.testing.Checkout;
+import io.quorate.testing.soak.Soak;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
 
 /**
  * A parser under test. The rule: every input gives a result or a clean refusal, within a cap on
@@ -62,8 +65,15 @@ public abstract class FuzzTarget {
 
     @Test
     @Tag("soak")
-    final void searchFindsNothing() throws Exception {
-        new Search(this, 20).run(Integer.getInteger(Search.SECONDS));
+    @Tag(Soak.FUZZ_TAG)
+    final void searchFindsNothing(TestReporter reporter) throws Exception {
+        Search search = new Search(this, 20, reporter);
+        String input = System.getProperty(Soak.FUZZ_INPUT);
+        if (input == null) {
+            search.run(Integer.getInteger(Soak.FUZZ_SECONDS));
+        } else {
+            search.repeat(Checkout.root().resolve(input));
+        }
     }
 
     final boolean parseWithinCaps(byte[] input) throws Exception {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
 
 /** Plants each kind of fault in a small parser, and sees the replay or the search find it. */
 @Tag("slow")
@@ -57,8 +58,8 @@ class HarnessTest {
 
     @Test
     @Tag("soak")
-    void theSearchFindsAFaultBehindAMagicNumber() {
-        assertThatThrownBy(() -> new Search(new Guarded(), 1).run(600))
+    void theSearchFindsAFaultBehindAMagicNumber(TestReporter reporter) {
+        assertThatThrownBy(() -> new Search(new Guarded(), 1, reporter).run(600))
                 .hasMessageContaining("IllegalStateException: planted");
     }
 

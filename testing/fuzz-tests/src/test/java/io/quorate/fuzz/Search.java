@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.testing.soak.Soak;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -13,7 +14,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.TestReporter;
 
 /**
  * Jazzer's search for inputs that break a target's rule, in a JVM of its own. It works in {@code
@@ -22,7 +26,9 @@ import java.util.stream.Stream;
  */
 final class Search {
 
-    static final String SECONDS = "quorate.fuzz.seconds";
+    private static final Pattern FINDING = Pattern.compile("Test unit written to (.*)");
+    private static final Pattern TRIED =
+            Pattern.compile("(?m)^(?:#|stat::number_of_executed_units: +)(\\d+)");
 
     /**
      * Jazzer's detectors of faults that need a library which Quorate lacks, or reflection, or
@@ -53,8 +59,10 @@ final class Search {
     private final Corpus corpus;
     private final Path folder;
     private final int findingsMax;
+    private final TestReporter reporter;
 
-    Search(FuzzTarget target, int findingsMax) {
+    Search(FuzzTarget target, int findingsMax, TestReporter reporter) {
+        this.reporter = reporter;
         this.findingsMax = findingsMax;
         this.target = target;
         this.corpus = Corpus.of(target.getClass());
@@ -99,6 +107,17 @@ final class Search {
         }
     }
 
+    /** Tries one input: under the limit on processor time, and then with Jazzer's detectors. */
+    void repeat(Path input) throws IOException, InterruptedException {
+        replay(input);
+        Files.createDirectories(folder);
+        jazzer("repeat.log", false, List.of(input.toString()));
+    }
+
+    private void replay(Path input) throws IOException, InterruptedException {
+        new Replay(target).refusedOf(List.of(Files.readAllBytes(input)));
+    }
+
     private Path writeDictionary() throws IOException {
         HexFormat escapes = HexFormat.of().withPrefix("\\x");
         return Files.write(
@@ -137,21 +156,52 @@ final class Search {
         Process jazzer =
                 builder.redirectErrorStream(true).redirectOutput(Redirect.to(log.toFile())).start();
         try {
-            int exit = jazzer.waitFor();
-            assertThat(findingsIn(log)).as("findings; see %s", log).isEmpty();
-            assertThat(exit).as("Jazzer's exit code; see %s", log).isZero();
+            judge(jazzer.waitFor(), log);
         } finally {
             jazzer.destroyForcibly();
         }
     }
 
-    private static List<String> findingsIn(Path log) throws IOException {
-        try (Stream<String> lines = Files.lines(log, ISO_8859_1)) {
-            return lines.filter(
-                            line ->
-                                    line.startsWith("== Java Exception")
-                                            || line.contains("Test unit written to"))
-                    .toList();
+    private void judge(int exit, Path log) throws IOException, InterruptedException {
+        String output = Files.readString(log, ISO_8859_1);
+        long tried =
+                TRIED.matcher(output)
+                        .results()
+                        .mapToLong(count -> Long.parseLong(count.group(1)))
+                        .max()
+                        .orElse(0);
+        reporter.publishEntry(Soak.FUZZ_TRIED, Long.toString(tried));
+        List<String> faults =
+                new ArrayList<>(
+                        output.lines()
+                                .filter(line -> line.startsWith("== Java Exception"))
+                                .toList());
+        boolean hasMetAPause = false;
+        for (MatchResult written : FINDING.matcher(output).results().toList()) {
+            Path input = Path.of(written.group(1));
+            if (isOnlySlowByTheWallClock(input)) {
+                hasMetAPause = true;
+            } else {
+                reporter.publishEntry(Soak.FUZZ_FINDING, input.toString());
+                faults.add(written.group());
+            }
+        }
+        assertThat(faults).as("findings; see %s", log).isEmpty();
+        if (!hasMetAPause) {
+            assertThat(exit).as("Jazzer's exit code; see %s", log).isZero();
+        }
+    }
+
+    /** Whether Jazzer gave up on an input that keeps the limit on processor time. */
+    private boolean isOnlySlowByTheWallClock(Path input) throws IOException, InterruptedException {
+        if (!input.getFileName().toString().matches("(timeout|slow-unit)-.*")) {
+            return false;
+        }
+        try {
+            replay(input);
+            return true;
+        } catch (AssertionError broken) {
+            return false;
         }
     }
 }

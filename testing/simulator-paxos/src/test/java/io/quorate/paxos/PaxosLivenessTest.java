@@ -5,6 +5,8 @@ import io.quorate.paxos.core.PaxosCore;
 import io.quorate.paxos.core.PaxosMessage;
 import io.quorate.runtime.core.CatchUpLog;
 import io.quorate.runtime.core.Priority;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.RecoveryRule;
 import io.quorate.testkit.sim.SimOptions;
@@ -24,53 +26,76 @@ class PaxosLivenessTest {
                     .withSegmentBytes(1 << 20);
 
     @Test
-    void aGroupWritesWithinThreeSecondsAfterAllNodesWereKilledWithALargeBacklog() {
+    @Seeded
+    void aGroupWritesWithinThreeSecondsAfterAllNodesWereKilledWithALargeBacklog(Seeds seeds) {
         RecoveryRule rule =
                 new RecoveryRule.Backlog(
                         150_000,
                         Duration.ofMillis(20),
                         Duration.ofMillis(20),
                         Duration.ofSeconds(3));
-        group(300_000, 10_000).recovering(rule).check(1, 1);
+        seeds.each(1, seed -> group(300_000, 10_000).recovering(rule).check(seed, 1));
     }
 
     @Test
-    void aGroupWhoseSyncsOutlastItsElectionTimeoutElectsALeader() {
+    @Seeded
+    void aGroupWhoseSyncsOutlastItsElectionTimeoutElectsALeader(Seeds seeds) {
         RecoveryRule rule =
                 new RecoveryRule.Backlog(
                         100, Duration.ofMillis(1_500), Duration.ZERO, Duration.ofSeconds(20));
-        group(300_000, 10_000).recovering(rule).check(1, 10);
+        seeds.each(10, seed -> group(300_000, 10_000).recovering(rule).check(seed, 1));
     }
 
     @Test
-    void aLeaderWhoseStateMachineHangsHandsOverOnce() {
+    @Seeded
+    void aLeaderWhoseStateMachineHangsHandsOverOnce(Seeds seeds) {
         RecoveryRule rule =
                 new RecoveryRule.Hang(Duration.ofSeconds(30), false, Duration.ofSeconds(6));
-        group(4_096, 32 << 20, 300_000, 10_000, 1 << 10).recovering(rule).check(1, 3);
+        seeds.each(
+                3,
+                seed ->
+                        group(4_096, 32 << 20, 300_000, 10_000, 1 << 10)
+                                .recovering(rule)
+                                .check(seed, 1));
     }
 
     @Test
-    void aGroupWhoseStateMachinesAllHangKeepsItsLeader() {
+    @Seeded
+    void aGroupWhoseStateMachinesAllHangKeepsItsLeader(Seeds seeds) {
         RecoveryRule rule =
                 new RecoveryRule.Hang(Duration.ofSeconds(30), true, Duration.ofSeconds(6));
-        group(4_096, 32 << 20, 300_000, 10_000, 1 << 10).recovering(rule).check(1, 3);
+        seeds.each(
+                3,
+                seed ->
+                        group(4_096, 32 << 20, 300_000, 10_000, 1 << 10)
+                                .recovering(rule)
+                                .check(seed, 1));
     }
 
     @Test
-    void aFollowerWhoseInstallTakesMinutesCatchesUpUnderLoad() {
+    @Seeded
+    void aFollowerWhoseInstallTakesMinutesCatchesUpUnderLoad(Seeds seeds) {
         RecoveryRule rule =
                 new RecoveryRule.SlowInstall(Duration.ofMinutes(3), 28, Duration.ofSeconds(200));
         // The window is so small that the follower cannot accept all that is decided meanwhile.
-        group(4_096, 8 << 10, 300, 100, 16 << 20).recovering(rule).check(1, 2);
+        seeds.each(
+                2,
+                seed -> group(4_096, 8 << 10, 300, 100, 16 << 20).recovering(rule).check(seed, 1));
     }
 
     @Test
-    void aRecoveryThatOutlastsSeveralTimeoutsEnds() {
+    @Seeded
+    void aRecoveryThatOutlastsSeveralTimeoutsEnds(Seeds seeds) {
         // The window is so large that no checkpoint records these slots as chosen.
         RecoveryRule rule =
                 new RecoveryRule.Backlog(
                         40_000, Duration.ZERO, Duration.ofMillis(100), Duration.ofSeconds(4));
-        group(65_536, 32 << 20, 300_000, 10_000, 16 << 20).recovering(rule).check(1, 1);
+        seeds.each(
+                1,
+                seed ->
+                        group(65_536, 32 << 20, 300_000, 10_000, 16 << 20)
+                                .recovering(rule)
+                                .check(seed, 1));
     }
 
     private static Simulation<PaxosMessage> group(int snapshotSlots, int keptSlots) {

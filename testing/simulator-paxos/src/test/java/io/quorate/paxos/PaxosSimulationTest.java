@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.paxos.core.PaxosBug;
 import io.quorate.paxos.core.PaxosMessage;
 import io.quorate.testing.mutant.KnownSeeds;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import io.quorate.testkit.sim.Metric;
 import io.quorate.testkit.sim.SimOptions;
 import io.quorate.testkit.sim.SimRequest;
@@ -25,11 +27,11 @@ class PaxosSimulationTest {
     private static final int WORLDS_FOR_A_BUG = 3_000;
 
     @Test
-    void everyWorldKeepsEveryRule() {
+    @Seeded
+    void everyWorldKeepsEveryRule(Seeds seeds) {
         SimStats stats = new SimStats();
-        for (long seed = 1; seed <= WORLDS; seed++) {
-            stats.add(PaxosSimulation.of(seed, SimRequest.ANY).check(seed, 1));
-        }
+        seeds.each(
+                WORLDS, seed -> stats.add(PaxosSimulation.of(seed, SimRequest.ANY).check(seed, 1)));
         System.out.println(stats);
         assertThat(stats.seeds()).isEqualTo(WORLDS);
         List<Metric> zero = new ArrayList<>();
@@ -46,44 +48,57 @@ class PaxosSimulationTest {
             value = PaxosSimulation.Kind.class,
             mode = EnumSource.Mode.EXCLUDE,
             names = "MAJORITY")
-    void everyKindOfQuorumKeepsEveryRule(PaxosSimulation.Kind kind) {
+    @Seeded
+    void everyKindOfQuorumKeepsEveryRule(PaxosSimulation.Kind kind, Seeds seeds) {
         int worlds = Math.max(8, WORLDS / (IS_SOAK ? 5 : 10));
         SimStats stats = new SimStats();
-        for (long seed = 100_000; seed < 100_000 + worlds; seed++) {
-            stats.add(PaxosSimulation.of(seed, kind).check(seed, 1));
-        }
+        seeds.each(
+                100_000, worlds, seed -> stats.add(PaxosSimulation.of(seed, kind).check(seed, 1)));
         System.out.println(kind + ": " + stats);
         assertThat(stats.get(Metric.OPS_DECIDED)).isPositive();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5, 6, 7})
-    void everyNumberOfNodesKeepsEveryRule(int nodes) {
+    @Seeded
+    void everyNumberOfNodesKeepsEveryRule(int nodes, Seeds seeds) {
         SimStats stats = new SimStats();
         int worlds = Math.max(8, WORLDS / (IS_SOAK ? 10 : 20));
-        for (long seed = 200_000; seed < 200_000 + worlds; seed++) {
-            SimRequest request = new SimRequest(nodes, null, null);
-            stats.add(PaxosSimulation.of(seed, request).check(seed, 1));
-        }
+        SimRequest request = new SimRequest(nodes, null, null);
+        seeds.each(
+                200_000,
+                worlds,
+                seed -> stats.add(PaxosSimulation.of(seed, request).check(seed, 1)));
         assertThat(stats.get(Metric.OPS_DECIDED)).isPositive();
     }
 
     @Test
-    void readsUnderLeasesAreRightWhenLeadersAreCutOffAndClocksGoWrong() {
-        SimStats stats = PaxosScenarios.deposed(PaxosBug.NONE).check(1, WORLDS / 3);
+    @Seeded
+    void readsUnderLeasesAreRightWhenLeadersAreCutOffAndClocksGoWrong(Seeds seeds) {
+        SimStats stats = new SimStats();
+        seeds.each(
+                WORLDS / 3,
+                seed -> stats.add(PaxosScenarios.deposed(PaxosBug.NONE).check(seed, 1)));
         System.out.println("leases: " + stats);
         assertThat(stats.get(Metric.READS_SERVED)).isPositive();
     }
 
     @Test
-    void aLoneVoterLeadsInItsFirstBallotHoweverSlowItsDiskIs() {
-        SimStats stats = PaxosScenarios.aloneOnASlowDisk().check(1, WORLDS / 10);
+    @Seeded
+    void aLoneVoterLeadsInItsFirstBallotHoweverSlowItsDiskIs(Seeds seeds) {
+        SimStats stats = new SimStats();
+        seeds.each(
+                WORLDS / 10, seed -> stats.add(PaxosScenarios.aloneOnASlowDisk().check(seed, 1)));
         assertThat(stats.get(Metric.OPS_DECIDED)).isPositive();
     }
 
     @Test
-    void v31ANodeWhoseDiskWasReplacedNeverVotesAgain() {
-        SimStats stats = PaxosScenarios.amnesia(PaxosBug.NONE).check(1, WORLDS / 2);
+    @Seeded
+    void v31ANodeWhoseDiskWasReplacedNeverVotesAgain(Seeds seeds) {
+        SimStats stats = new SimStats();
+        seeds.each(
+                WORLDS / 2,
+                seed -> stats.add(PaxosScenarios.amnesia(PaxosBug.NONE).check(seed, 1)));
         System.out.println("amnesia: " + stats);
         assertThat(stats.get(Metric.DISKS_WIPED)).isPositive();
         assertThat(stats.get(Metric.OLD_IMAGES_RESTORED)).isPositive();

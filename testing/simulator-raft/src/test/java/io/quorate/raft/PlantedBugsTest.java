@@ -3,11 +3,13 @@ package io.quorate.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.testing.mutant.KnownSeeds;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The simulator finds mistakes that others have made. */
@@ -19,13 +21,11 @@ class PlantedBugsTest {
 
     private static final int HONEST_WORLDS = Boolean.getBoolean("quorate.soak") ? 40 : 6;
 
-    @Test
-    void theCoreAsItIsKeepsEveryRuleInTheSameWorlds() {
-        for (RaftScenarios.Mix mix : RaftScenarios.Mix.values()) {
-            for (long seed = 1; seed <= HONEST_WORLDS; seed++) {
-                RaftScenarios.of(seed, mix).check(seed, 1);
-            }
-        }
+    @ParameterizedTest
+    @EnumSource
+    @Seeded
+    void theCoreAsItIsKeepsEveryRuleInTheSameWorlds(RaftScenarios.Mix mix, Seeds seeds) {
+        seeds.each(HONEST_WORLDS, seed -> RaftScenarios.of(seed, mix).check(seed, 1));
     }
 
     @ParameterizedTest

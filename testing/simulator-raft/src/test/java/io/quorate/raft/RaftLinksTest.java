@@ -7,6 +7,8 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.quorate.raft.core.RaftMessage;
 import io.quorate.testing.mutant.KnownSeeds;
 import io.quorate.testing.mutant.MutantClassLoader;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.GroupOperation;
 import io.quorate.testkit.sim.LastingCondition;
@@ -38,8 +40,9 @@ class RaftLinksTest {
     @EnumSource(
             names = {"HUB", "STALE_HUB"},
             mode = EnumSource.Mode.EXCLUDE)
-    void theDefaultsKeepARule(LinkRule rule) {
-        group(3, 5).onLinks(rule).check(1, WORLDS);
+    @Seeded
+    void theDefaultsKeepARule(LinkRule rule, Seeds seeds) {
+        seeds.each(WORLDS, seed -> group(3, 5).onLinks(rule).check(seed, 1));
     }
 
     static Stream<Arguments> operations() {
@@ -55,23 +58,25 @@ class RaftLinksTest {
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("operations")
+    @Seeded
     void anOperationEndsUnderALastingCondition(
-            GroupOperation operation, LastingCondition condition) {
-        group(5, 5)
-                .operating(operation, condition)
-                .check(
-                        Math.floorMod((operation + " " + condition).hashCode(), 1_000),
-                        (WORLDS + 5) / 6);
+            GroupOperation operation, LastingCondition condition, Seeds seeds) {
+        seeds.each(
+                Math.floorMod((operation + " " + condition).hashCode(), 1_000),
+                (WORLDS + 5) / 6,
+                seed -> group(5, 5).operating(operation, condition).check(seed, 1));
     }
 
     @Test
-    void aLearnerThatFallsBehindIsNotPromoted() {
-        assertThat(brokenRule(FALLS_BEHIND, 1)).isEmpty();
+    @Seeded
+    void aLearnerThatFallsBehindIsNotPromoted(Seeds seeds) {
+        seeds.each(1, seed -> assertThat(brokenRule(FALLS_BEHIND, seed)).isEmpty());
     }
 
     @Test
-    void aHubThatIsUpToDateIsElected() {
-        group(5, 5).onLinks(LinkRule.HUB).check(1, WORLDS);
+    @Seeded
+    void aHubThatIsUpToDateIsElected(Seeds seeds) {
+        seeds.each(WORLDS, seed -> group(5, 5).onLinks(LinkRule.HUB).check(seed, 1));
     }
 
     /** The hub's log is too old to lead, and no other node reaches a majority. */
@@ -83,18 +88,18 @@ class RaftLinksTest {
 
     /** Their connections are reset and refused, so followers take live leaders for dead. */
     @Test
-    void worldsWithAllFaultsStaySafe() {
-        for (long seed = 1; seed <= 4L * WORLDS; seed++) {
-            RaftSimulation.of(seed, SimRequest.ANY).onLinks().check(seed, 1);
-        }
+    @Seeded
+    void worldsWithAllFaultsStaySafe(Seeds seeds) {
+        seeds.each(
+                4 * WORLDS,
+                seed -> RaftSimulation.of(seed, SimRequest.ANY).onLinks().check(seed, 1));
     }
 
     /** A lease outlasts the reset of its leader's connections. */
     @Test
-    void leaseReadsStayLinearizableWhenALiveLeaderIsTakenForDead() {
-        for (long seed = 1; seed <= WORLDS; seed++) {
-            assertThat(brokenRule(LEASES, seed)).isEmpty();
-        }
+    @Seeded
+    void leaseReadsStayLinearizableWhenALiveLeaderIsTakenForDead(Seeds seeds) {
+        seeds.each(WORLDS, seed -> assertThat(brokenRule(LEASES, seed)).isEmpty());
     }
 
     static Stream<Arguments> mistakes() {

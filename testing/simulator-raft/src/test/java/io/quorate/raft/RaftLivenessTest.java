@@ -4,6 +4,8 @@ import io.quorate.raft.core.RaftConfig;
 import io.quorate.raft.core.RaftCore;
 import io.quorate.raft.core.RaftMessage;
 import io.quorate.runtime.core.Priority;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.RecoveryRule;
 import io.quorate.testkit.sim.SimOptions;
@@ -23,43 +25,48 @@ class RaftLivenessTest {
                     .withSegmentBytes(1 << 20);
 
     @Test
-    void aGroupWritesWithinThreeSecondsAfterAllNodesWereKilledWithALargeBacklog() {
+    @Seeded
+    void aGroupWritesWithinThreeSecondsAfterAllNodesWereKilledWithALargeBacklog(Seeds seeds) {
         RecoveryRule rule =
                 new RecoveryRule.Backlog(
                         50_000,
                         Duration.ofMillis(20),
                         Duration.ofMillis(20),
                         Duration.ofSeconds(3));
-        group(300_000, 10_000).recovering(rule).check(1, 1);
+        seeds.each(1, seed -> group(300_000, 10_000).recovering(rule).check(seed, 1));
     }
 
     @Test
-    void aGroupWhoseSyncsOutlastItsElectionTimeoutElectsALeader() {
+    @Seeded
+    void aGroupWhoseSyncsOutlastItsElectionTimeoutElectsALeader(Seeds seeds) {
         RecoveryRule rule =
                 new RecoveryRule.Backlog(
                         100, Duration.ofMillis(1_500), Duration.ZERO, Duration.ofSeconds(20));
-        group(300_000, 10_000).recovering(rule).check(1, 10);
+        seeds.each(10, seed -> group(300_000, 10_000).recovering(rule).check(seed, 1));
     }
 
     @Test
-    void aLeaderWhoseStateMachineHangsHandsOverOnce() {
+    @Seeded
+    void aLeaderWhoseStateMachineHangsHandsOverOnce(Seeds seeds) {
         RecoveryRule rule =
                 new RecoveryRule.Hang(Duration.ofSeconds(30), false, Duration.ofSeconds(6));
-        group(300_000, 10_000, 1 << 10).recovering(rule).check(1, 3);
+        seeds.each(3, seed -> group(300_000, 10_000, 1 << 10).recovering(rule).check(seed, 1));
     }
 
     @Test
-    void aGroupWhoseStateMachinesAllHangKeepsItsLeader() {
+    @Seeded
+    void aGroupWhoseStateMachinesAllHangKeepsItsLeader(Seeds seeds) {
         RecoveryRule rule =
                 new RecoveryRule.Hang(Duration.ofSeconds(30), true, Duration.ofSeconds(6));
-        group(300_000, 10_000, 1 << 10).recovering(rule).check(1, 3);
+        seeds.each(3, seed -> group(300_000, 10_000, 1 << 10).recovering(rule).check(seed, 1));
     }
 
     @Test
-    void aFollowerWhoseInstallTakesMinutesCatchesUpUnderLoad() {
+    @Seeded
+    void aFollowerWhoseInstallTakesMinutesCatchesUpUnderLoad(Seeds seeds) {
         RecoveryRule rule =
                 new RecoveryRule.SlowInstall(Duration.ofMinutes(3), 28, Duration.ofSeconds(200));
-        group(300, 100).recovering(rule).check(1, 2);
+        seeds.each(2, seed -> group(300, 100).recovering(rule).check(seed, 1));
     }
 
     private static Simulation<RaftMessage> group(int snapshotEntries, int keptEntries) {

@@ -9,7 +9,6 @@ import io.quorate.raft.core.RaftMessage;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.OneElectionPerLife;
 import io.quorate.testkit.sim.SimOptions;
-import io.quorate.testkit.sim.SimStats;
 import io.quorate.testkit.sim.Simulation;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -58,20 +57,6 @@ public final class RaftScenarios {
     /** Runs a world, and returns the rule that it breaks. By names, for another class loader. */
     public static Optional<String> brokenRule(long seed, String mix) {
         return of(seed, Mix.valueOf(mix)).run(seed).failure();
-    }
-
-    /**
-     * Runs worlds.
-     *
-     * @throws io.quorate.testkit.sim.SimulationFailure with the story of the first one that breaks
-     *     a rule
-     */
-    static SimStats check(long firstSeed, int worlds) {
-        SimStats sum = new SimStats();
-        for (long seed = firstSeed; seed < firstSeed + worlds; seed++) {
-            sum.add(RaftSimulation.of(seed).check(seed, 1));
-        }
-        return sum;
     }
 
     static Simulation<RaftMessage> of(long seed, Mix mix) {

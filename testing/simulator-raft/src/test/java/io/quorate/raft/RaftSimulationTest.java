@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.raft.core.RaftMessage;
 import io.quorate.testing.mutant.KnownSeeds;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import io.quorate.testkit.sim.Metric;
 import io.quorate.testkit.sim.SimRequest;
 import io.quorate.testkit.sim.SimStats;
@@ -21,8 +23,10 @@ class RaftSimulationTest {
     private static final int WORLDS_FOR_A_BUG = 3_000;
 
     @Test
-    void everyRuleIsKeptInEveryWorld() {
-        SimStats stats = RaftScenarios.check(1, WORLDS);
+    @Seeded
+    void everyRuleIsKeptInEveryWorld(Seeds seeds) {
+        SimStats stats = new SimStats();
+        seeds.each(WORLDS, seed -> stats.add(RaftSimulation.of(seed).check(seed, 1)));
         System.out.println(stats);
         List<Metric> zero = new ArrayList<>();
         for (Metric metric : Metric.values()) {
@@ -34,25 +38,31 @@ class RaftSimulationTest {
     }
 
     @Test
-    void everyRuleIsKeptForLong() {
+    @Seeded
+    void everyRuleIsKeptForLong(Seeds seeds) {
         SimRequest request = new SimRequest(3, null, Duration.ofSeconds(60));
         SimStats stats = new SimStats();
-        for (long seed = 20; seed < 20 + LONG_WORLDS; seed++) {
-            stats.add(RaftSimulation.of(seed, request).check(seed, 1));
-        }
+        seeds.each(
+                20,
+                LONG_WORLDS,
+                seed -> stats.add(RaftSimulation.of(seed, request).check(seed, 1)));
         System.out.println(stats);
         assertThat(stats.seeds()).isEqualTo(LONG_WORLDS);
     }
 
     @Test
-    void aLoneVoterLeadsInItsFirstTermHoweverSlowItsDiskIs() {
-        SimStats stats = RaftScenarios.aloneOnASlowDisk().check(1, WORLDS / 10);
+    @Seeded
+    void aLoneVoterLeadsInItsFirstTermHoweverSlowItsDiskIs(Seeds seeds) {
+        SimStats stats = new SimStats();
+        seeds.each(WORLDS / 10, seed -> stats.add(RaftScenarios.aloneOnASlowDisk().check(seed, 1)));
         assertThat(stats.get(Metric.OPS_DECIDED)).isPositive();
     }
 
     @Test
-    void aNodeWhoseDiskWasReplacedNeverVotesAgain() {
-        SimStats stats = RaftScenarios.amnesia(false).check(1, WORLDS / 2);
+    @Seeded
+    void aNodeWhoseDiskWasReplacedNeverVotesAgain(Seeds seeds) {
+        SimStats stats = new SimStats();
+        seeds.each(WORLDS / 2, seed -> stats.add(RaftScenarios.amnesia(false).check(seed, 1)));
         assertThat(stats.get(Metric.DISKS_WIPED)).isPositive();
         assertThat(stats.get(Metric.OLD_IMAGES_RESTORED)).isPositive();
         assertThat(stats.get(Metric.AMNESIA_FOUND)).isPositive();

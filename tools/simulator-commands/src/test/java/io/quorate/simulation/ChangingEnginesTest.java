@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import io.quorate.api.Providers;
 import io.quorate.paxos.PaxosSimulation;
 import io.quorate.raft.RaftSimulation;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import io.quorate.testkit.sim.EngineChanges;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.GroupOperation;
@@ -34,8 +36,10 @@ class ChangingEnginesTest {
                     Integer.getInteger("quorate.planted.worlds", 2_000));
 
     @Test
-    void everyRuleIsKeptWhileEnginesChange() {
+    @Seeded
+    void everyRuleIsKeptWhileEnginesChange(Seeds seeds) {
         WorldRange.reach(
+                seeds,
                 WORLDS,
                 seed -> {
                     EngineChanges changes = EngineChangeWorlds.changes(seed);
@@ -64,19 +68,29 @@ class ChangingEnginesTest {
     @Tag("slow")
     @ParameterizedTest
     @EnumSource
-    void aChangeEndsOrIsRefusedUnderALastingCondition(LastingCondition condition) {
-        withDefaults(true).operating(GroupOperation.CHANGE_ENGINE, condition).check(1, 1);
-        withDefaults(false).operating(GroupOperation.CHANGE_ENGINE, condition).check(2, 1);
+    @Seeded
+    void aChangeEndsOrIsRefusedUnderALastingCondition(LastingCondition condition, Seeds seeds) {
+        seeds.each(
+                2,
+                seed ->
+                        withDefaults(seed % 2 == 1)
+                                .operating(GroupOperation.CHANGE_ENGINE, condition)
+                                .check(seed, 1));
     }
 
     /** Here a leader confirms a change of the members only once it has applied it. */
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aLeaderWithAHungDiskIsReplaced(boolean isRaftFirst) {
-        withDefaults(isRaftFirst)
-                .operating(GroupOperation.REPLACE, LastingCondition.LEADER_DISK_HUNG)
-                .check(1, 3);
+    @Seeded
+    void aLeaderWithAHungDiskIsReplaced(boolean isRaftFirst, Seeds seeds) {
+        seeds.each(
+                3,
+                seed ->
+                        withDefaults(isRaftFirst)
+                                .operating(
+                                        GroupOperation.REPLACE, LastingCondition.LEADER_DISK_HUNG)
+                                .check(seed, 1));
     }
 
     private static Simulation<?> withDefaults(boolean isRaftFirst) {

@@ -4,6 +4,8 @@ import static io.quorate.simulation.PlantedMistake.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulation.etcd.EtcdWorlds;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import io.quorate.testkit.sim.EngineChanges;
 import io.quorate.testkit.sim.Fault;
 import java.nio.file.Path;
@@ -115,8 +117,10 @@ class EtcdWorldsTest {
                             .soakOnly());
 
     @Test
-    void responsesAndWatchesEqualTheModelUnderAllFaults() {
+    @Seeded
+    void responsesAndWatchesEqualTheModelUnderAllFaults(Seeds seeds) {
         WorldRange.reach(
+                seeds,
                 WORLDS,
                 seed -> check(seed, EtcdWorlds.FAULTS),
                 "a compacted watch",
@@ -135,8 +139,10 @@ class EtcdWorldsTest {
     }
 
     @Test
-    void responsesAndWatchesEqualTheModelWhileEnginesChange() {
+    @Seeded
+    void responsesAndWatchesEqualTheModelWhileEnginesChange(Seeds seeds) {
         WorldRange.reach(
+                seeds,
                 Math.max(1, WORLDS / 4),
                 seed -> {
                     EngineChanges changes = EngineChangeWorlds.changes(seed);
@@ -161,9 +167,11 @@ class EtcdWorldsTest {
     }
 
     @Test
-    void noRequestFailsWithoutFaults() {
+    @Seeded
+    void noRequestFailsWithoutFaults(Seeds seeds) {
         Set<String> seen =
                 WorldRange.reach(
+                        seeds,
                         WorldRange.IS_SOAK ? 2 : 1,
                         seed -> check(seed, EnumSet.noneOf(Fault.class)),
                         "an expiry");

@@ -3,6 +3,8 @@ package io.quorate.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulation.groups.GroupWorlds;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,9 +28,11 @@ class GroupSimulationTest {
                     300);
 
     @Test
-    void everyRuleIsKept() {
+    @Seeded
+    void everyRuleIsKept(Seeds seeds) {
         Map<String, Integer> counts = new TreeMap<>();
         WorldRange.reach(
+                seeds,
                 WORLDS,
                 seed -> {
                     GroupWorlds.Run run = GroupWorlds.run(seed, 0);

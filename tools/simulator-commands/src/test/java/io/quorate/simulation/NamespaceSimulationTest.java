@@ -6,11 +6,13 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.quorate.simulation.groups.GroupWorlds;
 import io.quorate.simulation.namespaces.NamespaceWorlds;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,17 +45,16 @@ class NamespaceSimulationTest {
                             "io.quorate.simulation.namespaces."));
 
     @Test
-    void everyRuleIsKeptAndAWorldDependsOnItsSeedAlone() {
-        List<GroupWorlds.Run> runs =
-                LongStream.rangeClosed(1, WORLDS)
-                        .mapToObj(seed -> NamespaceWorlds.run(seed, 0))
-                        .toList();
-
-        runs.forEach(
-                run ->
-                        assertThat(run.report().failure())
-                                .as("seed " + run.report().seed())
-                                .isEmpty());
+    @Seeded
+    void everyRuleIsKeptAndAWorldDependsOnItsSeedAlone(Seeds seeds) {
+        List<GroupWorlds.Run> runs = new ArrayList<>();
+        seeds.each(
+                WORLDS,
+                seed -> {
+                    GroupWorlds.Run run = NamespaceWorlds.run(seed, 0);
+                    assertThat(run.report().failure()).as("seed " + seed).isEmpty();
+                    runs.add(run);
+                });
         assertThat(runs.stream().flatMap(run -> run.counts().keySet().stream()))
                 .contains("writes", "sleeps", "ended groups", "plans", "joins", "deleted replicas");
         assertThat(NamespaceWorlds.run(1, 0).report().hash())

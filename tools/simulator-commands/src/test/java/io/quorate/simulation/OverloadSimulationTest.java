@@ -2,6 +2,8 @@ package io.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -22,10 +24,11 @@ class OverloadSimulationTest {
                     40);
 
     @Test
-    void everyRuleIsKept() {
-        for (long seed = 1; seed <= WORLDS; seed++) {
-            assertThat(OverloadWorlds.brokenRule(seed)).as("seed " + seed).isEmpty();
-        }
+    @Seeded
+    void everyRuleIsKept(Seeds seeds) {
+        seeds.each(
+                WORLDS,
+                seed -> assertThat(OverloadWorlds.brokenRule(seed)).as("seed " + seed).isEmpty());
     }
 
     static Stream<PlantedMistake> mistakes() {

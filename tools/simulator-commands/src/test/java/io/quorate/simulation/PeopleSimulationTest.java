@@ -4,6 +4,8 @@ import static io.quorate.simulation.PlantedMistake.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.testing.mutant.KnownSeeds;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import io.quorate.testkit.people.Act;
 import io.quorate.testkit.people.PeopleSimulation;
 import java.lang.reflect.Method;
@@ -34,8 +36,10 @@ class PeopleSimulationTest {
     private static final List<Act> ALL = List.of(Act.values());
 
     @Test
-    void everyRuleIsKept() {
+    @Seeded
+    void everyRuleIsKept(Seeds seeds) {
         WorldRange.reach(
+                seeds,
                 WORLDS,
                 seed -> {
                     PeopleSimulation.Run run = PeopleWorlds.run(seed, ALL);

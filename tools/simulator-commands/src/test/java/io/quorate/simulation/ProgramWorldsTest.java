@@ -12,6 +12,8 @@ import io.quorate.kv.program.Programs;
 import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.resp.program.Unit;
 import io.quorate.kv.resp.program.wire.Request;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import io.quorate.testkit.kv.ProgramWorkload;
 import io.quorate.testkit.kv.RandomProgram;
 import io.quorate.testkit.sim.Metric;
@@ -52,17 +54,19 @@ class ProgramWorldsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
-    void allReplicasHaveEqualRepliesAndStates(String engine) {
+    @Seeded
+    void allReplicasHaveEqualRepliesAndStates(String engine, Seeds seeds) {
         SimStats stats = new SimStats();
-        for (long seed = 1; seed <= WORLDS; seed++) {
-            stats.add(
-                    worlds(engine, seed)
-                            .running(
-                                    seed % 3 != 0
-                                            ? RandomProgram::workload
-                                            : ProgramWorldsTest::respWorkload)
-                            .check(seed, 1));
-        }
+        seeds.each(
+                WORLDS,
+                seed ->
+                        stats.add(
+                                worlds(engine, seed)
+                                        .running(
+                                                seed % 3 != 0
+                                                        ? RandomProgram::workload
+                                                        : ProgramWorldsTest::respWorkload)
+                                        .check(seed, 1)));
 
         assertThat(stats.get(Metric.OPS_DECIDED)).isGreaterThan(WORLDS * 10L);
     }

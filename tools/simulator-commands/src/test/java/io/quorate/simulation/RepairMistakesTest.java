@@ -3,6 +3,8 @@ package io.quorate.simulation;
 import static io.quorate.simulation.PlantedMistake.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -79,10 +81,11 @@ class RepairMistakesTest {
                             .soakOnly());
 
     @Test
-    void theRepairAsItIsKeepsEveryRuleInTheSameWorlds() {
-        for (long seed = 1; seed <= WORLDS; seed++) {
-            assertThat(RepairWorlds.brokenRule(seed)).as("seed " + seed).isEmpty();
-        }
+    @Seeded
+    void theRepairAsItIsKeepsEveryRuleInTheSameWorlds(Seeds seeds) {
+        seeds.each(
+                WORLDS,
+                seed -> assertThat(RepairWorlds.brokenRule(seed)).as("seed " + seed).isEmpty());
     }
 
     @ParameterizedTest

@@ -4,9 +4,12 @@ import static io.quorate.simulation.PlantedMistake.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulation.resp.RespWorlds;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import io.quorate.testkit.sim.Metric;
 import io.quorate.testkit.sim.SimStats;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -184,15 +187,21 @@ class RespWorldsTest {
                             .is("if (false) {"));
 
     @Test
-    void allRepliesEventsAndPagesAreThoseOfTheModel() {
-        List<RespWorlds.Report> reports =
-                LongStream.rangeClosed(1, WORLDS).mapToObj(RespWorlds::run).toList();
+    @Seeded
+    void allRepliesEventsAndPagesAreThoseOfTheModel(Seeds seeds) {
+        List<RespWorlds.Report> reports = new ArrayList<>();
+        seeds.each(
+                WORLDS,
+                seed -> {
+                    RespWorlds.Report report = RespWorlds.run(seed);
+                    assertThat(report.failure()).isEmpty();
+                    reports.add(report);
+                });
         SimStats stats = new SimStats();
         reports.forEach(report -> stats.add(report.stats()));
         long commands = reports.stream().mapToLong(RespWorlds.Report::commands).sum();
         System.out.println(commands + " replies were compared in " + WORLDS + " worlds");
 
-        assertThat(reports.stream().flatMap(report -> report.failure().stream())).isEmpty();
         assertThat(commands).isGreaterThan(WORLDS * 100L);
         assertThat(
                         List.of(
@@ -245,10 +254,9 @@ class RespWorldsTest {
     }
 
     @Test
-    void worldsOfOneNodeKeepTheSameRules() {
-        for (long seed = 1; seed <= 5; seed++) {
-            assertThat(RespWorlds.OfOneNode.brokenRule(seed)).isEmpty();
-        }
+    @Seeded
+    void worldsOfOneNodeKeepTheSameRules(Seeds seeds) {
+        seeds.each(5, seed -> assertThat(RespWorlds.OfOneNode.brokenRule(seed)).isEmpty());
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.simulation.server.ServerWorlds;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +22,8 @@ class ServerWorldsTest {
     private final Set<String> seen = new TreeSet<>();
 
     @Test
-    void forwardingClocksProgramsExpiryDigestsAndFullDisksKeepTheirRules() {
+    @Seeded
+    void forwardingClocksProgramsExpiryDigestsAndFullDisksKeepTheirRules(Seeds seeds) {
         String[] cases = {
             "correction for AHEAD_AT_FIRST",
             "correction for BEHIND_FOR_A_WHILE",
@@ -34,6 +37,7 @@ class ServerWorldsTest {
             VersionedStore.UPGRADE.name()
         };
         WorldRange.reach(
+                seeds,
                 WORLDS,
                 seed -> {
                     ServerWorlds.simulation(seed, seen).check(seed, 1);

@@ -2,7 +2,10 @@ package io.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,25 +27,31 @@ class SubmitSimulationTest {
                     1_000);
 
     @Test
-    void everyRuleIsKept() {
-        int results = 0;
-        for (long seed = 1; seed <= WORLDS; seed++) {
-            SubmitWorlds.Run run = SubmitWorlds.run(seed);
-            assertThat(run.report().failure()).as("seed " + seed).isEmpty();
-            results += run.results();
-        }
-        assertThat(results).isGreaterThan(50 * WORLDS);
+    @Seeded
+    void everyRuleIsKept(Seeds seeds) {
+        AtomicInteger results = new AtomicInteger();
+        seeds.each(
+                WORLDS,
+                seed -> {
+                    SubmitWorlds.Run run = SubmitWorlds.run(seed);
+                    assertThat(run.report().failure()).as("seed " + seed).isEmpty();
+                    results.addAndGet(run.results());
+                });
+        assertThat(results.get()).isGreaterThan(50 * WORLDS);
     }
 
     @Test
-    void timersFireOnceAndNotEarly() {
-        int fired = 0;
-        for (long seed = 1; seed <= Math.max(4, WORLDS / 5); seed++) {
-            TimerWorlds.Run run = TimerWorlds.run(seed);
-            assertThat(run.failure()).as("seed " + seed).isEmpty();
-            fired += run.fired();
-        }
-        assertThat(fired).isGreaterThan(3 * WORLDS);
+    @Seeded
+    void timersFireOnceAndNotEarly(Seeds seeds) {
+        AtomicInteger fired = new AtomicInteger();
+        seeds.each(
+                Math.max(4, WORLDS / 5),
+                seed -> {
+                    TimerWorlds.Run run = TimerWorlds.run(seed);
+                    assertThat(run.failure()).as("seed " + seed).isEmpty();
+                    fired.addAndGet(run.fired());
+                });
+        assertThat(fired.get()).isGreaterThan(3 * WORLDS);
     }
 
     static Stream<PlantedMistake> mistakesWithTimers() {

@@ -2,6 +2,7 @@ package io.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.testing.soak.Seeds;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -28,11 +29,12 @@ final class WorldRange {
      * @param world checks the world of a seed, and returns the cases that occurred in it
      * @return all cases that occurred
      */
-    static Set<String> reach(int worlds, LongFunction<Collection<String>> world, String... cases) {
+    static Set<String> reach(
+            Seeds seeds, int worlds, LongFunction<Collection<String>> world, String... cases) {
         Set<String> seen = new TreeSet<>();
-        long seed = 0;
-        while (seed < worlds
-                || (!seen.containsAll(List.of(cases)) && seed < worlds + FURTHER_WORLDS_MAX)) {
+        seeds.each(worlds, first -> seen.addAll(world.apply(first)));
+        long seed = worlds;
+        while (!seen.containsAll(List.of(cases)) && seed < worlds + FURTHER_WORLDS_MAX) {
             seen.addAll(world.apply(++seed));
         }
         System.out.println(seed + " worlds: " + seen);
