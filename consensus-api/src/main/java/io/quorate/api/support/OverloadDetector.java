@@ -13,7 +13,8 @@ import java.util.function.LongSupplier;
  * are about to time out. It is judged only when calls succeed, so an outage is no overload either.
  *
  * <p>An overloaded queue holds just enough to keep its server busy, until it has refused nothing
- * for a while, or has run dry.
+ * for a while, or has run dry. Either can be chance if calls are few. So a short queue that soon
+ * grows again is overloaded again, before its calls have waited long and without refusing them.
  *
  * @hidden
  */
@@ -35,6 +36,14 @@ public final class OverloadDetector {
 
     /** A lull that lasts for less than this many calls is chance, unless it recurs. */
     private static final int CHANCE_CALLS = 16;
+
+    /** For this long after a refusal, fewer steps of growth prove that the overload goes on. */
+    private static final long RELAPSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final int RELAPSE_STEPS = 2;
+
+    /** A longer queue is a new burst or a new overload, and is judged like any other. */
+    private static final double RELAPSE_SECONDS_OF_WORK_MAX = 3;
 
     private static final double OVERLOADED_SECONDS_OF_WORK = 0.2;
     private static final int OVERLOADED_LENGTH_MIN = 2;
@@ -78,6 +87,7 @@ public final class OverloadDetector {
         this.succeededNanos = steppedNanos;
         this.resumedNanos = steppedNanos;
         this.lullNanos = steppedNanos;
+        this.refusedNanos = steppedNanos - RELAPSE_NANOS;
     }
 
     /** Whether a new call may join a queue of this length. */
@@ -87,7 +97,9 @@ public final class OverloadDetector {
         }
         long now = nanoTime.getAsLong();
         isOverloaded = !endsWithLull(now) && now - refusedNanos < CALM_NANOS;
-        recordRefusal(now);
+        if (isOverloaded) {
+            recordRefusal(now);
+        }
         isDrained = false;
         return !isOverloaded;
     }
@@ -127,13 +139,20 @@ public final class OverloadDetector {
         boolean waitsTooLong =
                 (waitedNanos > waitNanosMax && nowNanos - resumedNanos > waitNanosMax / 4)
                         || (isGrowing && waitedNanos > LONG_WAIT_NANOS);
-        if (!waitsTooLong || length <= lengthMax) {
+        if (length <= lengthMax || !(waitsTooLong || hasRelapsed(length, nowNanos))) {
             return 0;
         }
         isOverloaded = true;
         recordRefusal(nowNanos);
-        forgetGrowth(0);
-        return length - lengthMax;
+        forgetGrowth(waitsTooLong ? 0 : length);
+        return waitsTooLong ? length - lengthMax : 0;
+    }
+
+    private boolean hasRelapsed(int length, long nowNanos) {
+        return !isOverloaded
+                && steps >= RELAPSE_STEPS
+                && nowNanos - refusedNanos < RELAPSE_NANOS
+                && length <= RELAPSE_SECONDS_OF_WORK_MAX * perSecond.get(nowNanos);
     }
 
     private void recordRefusal(long nowNanos) {

@@ -20,6 +20,7 @@ class OverloadDetectorTest {
     private int capacity = 10;
     private int served;
     private int refused;
+    private int refusedLate;
 
     private void arrive(int calls) {
         for (int i = 0; i < calls; i++) {
@@ -45,6 +46,7 @@ class OverloadDetectorTest {
             for (int i = 0; i < excess; i++) {
                 queue.removeLast();
                 refused++;
+                refusedLate++;
             }
         }
     }
@@ -105,6 +107,44 @@ class OverloadDetectorTest {
         run(1, 0);
         arrive(10);
         assertThat(queue).hasSize(10);
+    }
+
+    @Test
+    void anOverloadThatOnlySeemedToEndRefusesNoCallThatWaits() {
+        run(10, 20);
+        run(2, 9);
+        refused = 0;
+        refusedLate = 0;
+
+        run(5, 20);
+
+        assertThat(refused).isPositive();
+        assertThat(refusedLate).isZero();
+        assertThat(queue.size()).isLessThan(250);
+    }
+
+    @Test
+    void aSteepOverloadSoonAfterAnotherIsCutShortAsUsual() {
+        run(10, 20);
+        run(2, 9);
+
+        run(2, 100);
+
+        assertThat(queue.size()).isLessThan(250);
+    }
+
+    @Test
+    void burstsOnTopOfEachOtherAreServedLongAfterAnOverload() {
+        run(10, 20);
+        run(11, 5);
+        refused = 0;
+
+        for (int i = 0; i < 3; i++) {
+            arrive(500);
+            run(1, 10);
+        }
+
+        assertThat(refused).isZero();
     }
 
     @Test

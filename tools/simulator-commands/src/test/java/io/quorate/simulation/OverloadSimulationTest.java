@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An overload is refused and the rest is served, on links of any length. */
 @Tag("slow")
@@ -29,6 +30,13 @@ class OverloadSimulationTest {
         seeds.each(
                 WORLDS,
                 seed -> assertThat(OverloadWorlds.brokenRule(seed)).as("seed " + seed).isEmpty());
+    }
+
+    /** Here a replica that serves about ten calls a second takes chance for the overload's end. */
+    @ParameterizedTest
+    @ValueSource(longs = {335, 397})
+    void noCallIsRefusedLateAfterALull(long seed) {
+        assertThat(OverloadWorlds.brokenRule(seed)).isEmpty();
     }
 
     static Stream<PlantedMistake> mistakes() {
