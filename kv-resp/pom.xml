@@ -72,6 +72,13 @@
       <artifactId>netty-handler</artifactId>
     </dependency>
     <dependency>
+      <!-- The server has it, and half-closed sockets behave otherwise than with the JDK's. -->
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

@@ -4,7 +4,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -52,7 +51,7 @@ final class RespFrontEnd implements SharedFrontEnd {
                         Math.min(THREADS_MAX, (Runtime.getRuntime().availableProcessors() + 1) / 2),
                         new DefaultThreadFactory("kv-resp", true),
                         Epoll.isAvailable()
-                                ? EpollIoHandler.newFactory()
+                                ? HalfClosureEpoll.newFactory()
                                 : NioIoHandler.newFactory());
         this.namespaces = new Namespaces(node, context.budget(), threads);
         this.sockets = context.budget().addPort();

@@ -5,7 +5,7 @@
  *
  * <ul>
  *   <li>Accepting: {@code ListeningPort}, {@code AcceptedConnections}, {@code CertificateWait},
- *       {@code Connections}.
+ *       {@code Connections}, {@code HalfClosureEpoll}.
  *   <li>Requests and replies: {@code RequestReader}, and {@code RequestDecoder}, which parses and
  *       has the size limits; {@code Backlog}, {@code Memory}.
  *   <li>Namespaces: {@code Namespaces}, and {@code ConnectionRelay} and {@code RelayedClient} for

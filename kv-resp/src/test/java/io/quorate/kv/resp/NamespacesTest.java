@@ -110,6 +110,28 @@ class NamespacesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    void repliesThatFillTheSocketAfterAHalfCloseAllArrive(boolean isRelayed) throws IOException {
+        SocketClient client = inShop(isRelayed);
+        client.ask("setrange k 99999 x");
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        cluster.nodes.get("shop").faults.add(run -> released.thenCompose(go -> run.get()));
+
+        client.send("incr n").send(Collections.nCopies(300, "get k").toArray(String[]::new));
+        client.socket.shutdownOutput();
+        // Meanwhile the front end sees the end of the input, with nothing to write yet.
+        assertThat(inShop(isRelayed).ask("ping")).isEqualTo("+PONG");
+        released.complete(true);
+
+        assertThat(client.reply()).isEqualTo(":1");
+
+        for (int i = 0; i < 300; i++) {
+            assertThat(client.reply().length()).isEqualTo(100_000);
+        }
+        assertThat(client.reply()).isEqualTo("(closed)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     void aClientKeepsItsAddressAndWhatItHasSet(boolean isRelayed) throws IOException {
         SocketClient client = connect(isRelayed);
         client.ask("hello 3 setname worker", "client setinfo lib-name lib", "select 2", SHOP);
