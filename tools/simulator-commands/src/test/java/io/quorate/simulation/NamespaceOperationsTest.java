@@ -1,0 +1,127 @@
+package io.quorate.simulation;
+
+import static io.quorate.simulation.PlantedMistake.in;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.quorate.simulation.namespaces.NamespaceOperation;
+import io.quorate.simulation.namespaces.OperatedWorld;
+import io.quorate.simulation.namespaces.OperatedWorld.Plan;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
+import io.quorate.testkit.sim.LastingCondition;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A namespace's operations end under lasting conditions, also during an upgrade. */
+@Tag("slow")
+class NamespaceOperationsTest {
+
+    private static final MistakeSearch SEARCH =
+            new MistakeSearch(
+                    NamespaceOperationsTest.class,
+                    Path.of("../.."),
+                    20,
+                    List.of("io.quorate.paxos.", "io.quorate.server.", "io.quorate.simulation."));
+
+    static Stream<Arguments> moves() {
+        return Stream.of(NamespaceOperation.MOVE, NamespaceOperation.DRAIN)
+                .flatMap(
+                        operation ->
+                                Stream.of(LastingCondition.values())
+                                        .map(condition -> arguments(operation, condition)));
+    }
+
+    /** Each pair has other links, and runs on both engines. */
+    @Seeded
+    @ParameterizedTest
+    @MethodSource("moves")
+    void aMoveEnds(NamespaceOperation operation, LastingCondition condition, Seeds seeds)
+            throws IOException {
+        seeds.each(
+                Math.floorMod((operation + " " + condition).hashCode(), 1_000),
+                2,
+                seed ->
+                        check(
+                                new Plan(engine(seed), operation, condition, seed / 2 % 2 == 0),
+                                seed));
+    }
+
+    @Seeded
+    @ParameterizedTest
+    @EnumSource
+    void anOperationEndsBesideNodesOfTheLastRelease(NamespaceOperation operation, Seeds seeds)
+            throws IOException {
+        seeds.each(
+                2,
+                seed ->
+                        check(
+                                new Plan(
+                                        engine(seed),
+                                        operation,
+                                        LastingCondition.FOLLOWER_FAR,
+                                        true),
+                                seed));
+    }
+
+    private static String engine(long seed) {
+        return seed % 2 == 0 ? "raft" : "paxos";
+    }
+
+    private static void check(Plan plan, long seed) throws IOException {
+        assertThat(OperatedWorld.brokenRule(plan, seed)).as("%s, seed %d", plan, seed).isEmpty();
+    }
+
+    static Stream<Arguments> mistakes() {
+        return Stream.of(
+                arguments(
+                        in(
+                                        "server/src/main/java/io/quorate/server/program/ClusterPrograms",
+                                        "a namespace begins a version that other nodes lack")
+                                .was("ofDefault.mayCall(version, nodes.get())")
+                                .is("true"),
+                        "FOLLOWER_DOWN"),
+                arguments(
+                        in(
+                                        "consensus-paxos/src/main/java/io/quorate/paxos/core/Proposer",
+                                        "a leader with a hung disk stays during a move")
+                                .was("if (mustLeave")
+                                .is("if (mustLeave && acceptor.isBacklogged()"),
+                        "LEADER_DISK_HUNG"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakes")
+    void aPlantedMistakeIsFound(PlantedMistake mistake, String condition) throws Exception {
+        Method world =
+                SEARCH.plant(mistake)
+                        .loadClass(NamespaceOperationsTest.class.getName())
+                        .getDeclaredMethod("drain", String.class, long.class);
+        world.setAccessible(true);
+
+        long found =
+                SEARCH.find(mistake, seed -> (Optional<?>) world.invoke(null, condition, seed))
+                        .seed();
+
+        assertThat(drain(condition, found)).as("without the mistake").isEmpty();
+    }
+
+    private static Optional<String> drain(String condition, long seed) throws IOException {
+        return OperatedWorld.brokenRule(
+                new Plan(
+                        "paxos",
+                        NamespaceOperation.DRAIN,
+                        LastingCondition.valueOf(condition),
+                        true),
+                seed);
+    }
+}
