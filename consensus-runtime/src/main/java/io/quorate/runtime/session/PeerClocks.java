@@ -146,12 +146,17 @@ final class PeerClocks {
      * alone}.
      */
     OptionalLong timestamp(EngineStatus status, long nowNanos) {
-        if (readings.knowsOthers() || status.membership().members().size() == 1) {
+        if (readings.knowsOthers() || isOnlyMember(status.membership())) {
             return OptionalLong.of(time.getAsLong());
         }
         return leadsAlone(status, nowNanos)
                 ? OptionalLong.of(time.continued())
                 : OptionalLong.empty();
+    }
+
+    /** A node that was removed, or has yet to join, may know of a single member too. */
+    private boolean isOnlyMember(Membership members) {
+        return members.members().size() == 1 && members.contains(context.self());
     }
 
     /** The {@link #timestamp}, with the {@linkplain #possibleJumpMillis jump} that may follow. */
@@ -199,9 +204,7 @@ final class PeerClocks {
      * but the later one may be right.
      */
     long possibleJumpMillis(Membership members, long timestamp) {
-        return members.members().size() == 1
-                ? 0
-                : Math.max(0, readings.upperMedianMillis() - timestamp);
+        return isOnlyMember(members) ? 0 : Math.max(0, readings.upperMedianMillis() - timestamp);
     }
 
     /**

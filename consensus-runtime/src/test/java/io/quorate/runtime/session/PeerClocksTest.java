@@ -176,6 +176,21 @@ class PeerClocksTest {
     }
 
     @Test
+    void nodeBesideAGroupOfOneDoesNotTakeItselfForTheOnlyMember() {
+        Replica[] replicas = begin(2);
+        members = Membership.initial(List.of(Member.voter(NodeId.of(2), "n2")));
+
+        errorMillis = YEAR;
+        assertThat(replicas[0].timestamp(false)).isEmpty();
+        assertThat(replicas[1].timestamp(true)).hasValue(trueMillis);
+
+        errorMillis = -YEAR;
+        replicas[0].hear(replicas[1]);
+        assertThat(replicas[0].clocks.possibleJumpMillis(members, trueMillis - YEAR))
+                .isEqualTo(YEAR);
+    }
+
+    @Test
     void leaderThatIsCutOffDoesNotTrustItsClockAtOnce() {
         Replica leader = begin(3)[0];
         assertThat(leader.timestamp(true)).isEmpty();
