@@ -130,7 +130,9 @@ final class Leader implements Role {
             node.stepDown("has lost contact with a majority", effects);
             return;
         }
-        if (node.journal().stalledTicks() > node.config().timing().stallTicks()) {
+        // The only voter has no successor, and would only fail its calls by stepping down.
+        if (node.journal().stalledTicks() > node.config().timing().stallTicks()
+                && !node.eligibility().isAlone()) {
             abdicate("its disk makes no progress", effects);
             return;
         }

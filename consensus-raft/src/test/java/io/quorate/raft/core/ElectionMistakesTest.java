@@ -96,6 +96,16 @@ class ElectionMistakesTest {
     }
 
     @Test
+    void theOnlyVoterStaysWhileItsDiskStallsAndThenDecides() {
+        TestNode node = TestNode.of(1).lead().durable().forget().propose(1, "a");
+
+        node.tick(node.raft.config().timing().stallTicks() + 1);
+
+        assertThat(node.role()).isEqualTo("leader");
+        assertThat(node.durable().effects.commands).containsExactly("a");
+    }
+
+    @Test
     void aTransferThatEndedWithTheLeadershipHindersNothingLater() {
         TestNode node = TestNode.of(3).leadAndCommit().propose(1, "a").durable();
         node.transfer(9, 3).receive(2, append(node.raft.term() + 1, 0, 0, 0));
