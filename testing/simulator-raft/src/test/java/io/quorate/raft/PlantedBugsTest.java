@@ -8,6 +8,7 @@ import io.quorate.testing.soak.Seeds;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,11 @@ class PlantedBugsTest {
     @Seeded
     void theCoreAsItIsKeepsEveryRuleInTheSameWorlds(RaftScenarios.Mix mix, Seeds seeds) {
         seeds.each(HONEST_WORLDS, seed -> RaftScenarios.of(seed, mix).check(seed, 1));
+    }
+
+    @Test
+    void aVoterThatDiesBetweenSendingItsVoteAndItsNextStepIsNoMistake() {
+        assertThat(RaftScenarios.brokenRule(193_622_491_847L, "ECHOES")).isEmpty();
     }
 
     @ParameterizedTest

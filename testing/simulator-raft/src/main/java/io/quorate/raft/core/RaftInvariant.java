@@ -45,6 +45,7 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
         private long lastTerm;
         private long commit;
         private long ledTerm;
+        private long termWithVote;
         private @Nullable Configuration used;
         private int configurations;
     }
@@ -81,7 +82,8 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
         }
         boolean hasVoted = core.votedFor().isPresent() && core.terms().isDurable();
         votedTerms.merge(stepped, hasVoted ? core.term() : core.term() - 1, Math::max);
-        checkLeader(stepped, core, before);
+        before.termWithVote = core.votedFor().isPresent() ? core.term() : 0;
+        checkLeader(stepped, core, before, cluster);
         checkMatches(core, cluster);
         checkReplies(core, cluster);
         checkCommitted(core, before.commit);
@@ -104,7 +106,8 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
         return cluster.core(id).map(core -> ((RaftCore) core).node()).orElse(null);
     }
 
-    private void checkLeader(NodeId node, RaftNode core, Seen before) {
+    private void checkLeader(
+            NodeId node, RaftNode core, Seen before, ClusterView<RaftMessage> cluster) {
         if (!(core.role() instanceof Leader)) {
             before.ledTerm = 0;
             return;
@@ -122,7 +125,7 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
             throw broken(
                     "election safety: nodes " + other + " and " + node + " lead " + core.term());
         }
-        checkVotes(node, core);
+        checkVotes(node, core, cluster);
         for (long index = log.baseIndex() + 1; index <= highestCommit; index++) {
             Committed committed = committedAt(index);
             boolean has = index <= log.lastIndex() && log.term(index) == committed.term();
@@ -138,13 +141,14 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
         }
     }
 
-    private void checkVotes(NodeId leader, RaftNode core) {
+    private void checkVotes(NodeId leader, RaftNode core, ClusterView<RaftMessage> cluster) {
         if (!core.configuration()
                 .quorum()
                 .isReachedBy(
                         voter ->
                                 voter.equals(leader)
-                                        || votedTerms.getOrDefault(voter, 0L) >= core.term())) {
+                                        || votedTerms.getOrDefault(voter, 0L) >= core.term()
+                                        || hasDiedAfterVoting(voter, core.term(), cluster))) {
             throw broken(
                     "election safety: node "
                             + leader
@@ -152,6 +156,15 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
                             + core.term()
                             + " by votes that are not durable");
         }
+    }
+
+    /**
+     * The host sends a vote once it is synced, and may die before it tells the core of the sync.
+     * Only the node's next life shows whether the vote was durable.
+     */
+    private boolean hasDiedAfterVoting(NodeId voter, long term, ClusterView<RaftMessage> cluster) {
+        Seen last = seen.get(voter);
+        return last != null && last.termWithVote == term && last.core != node(voter, cluster);
     }
 
     /**
