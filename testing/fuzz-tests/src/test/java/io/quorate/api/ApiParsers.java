@@ -64,9 +64,10 @@ public final class ApiParsers {
                                 .toList(),
                 input -> {
                     Setting setting = SETTINGS.get(Parts.kind(input) % SETTINGS.size());
-                    String value = Parts.body(input).toUtf8();
+                    String given = Parts.body(input).toUtf8();
                     Parser.required(
-                            Optional.of(value).filter(text -> setting.problem(text).isEmpty()));
+                            Optional.of(given).filter(text -> setting.problem(text).isEmpty()));
+                    String value = setting.canonical(given);
                     return Parser.unrefused(
                             () ->
                                     switch (setting.type()) {
