@@ -27,6 +27,7 @@ import org.junit.jupiter.api.TestReporter;
 final class Search {
 
     private static final Pattern FINDING = Pattern.compile("Test unit written to (.*)");
+    private static final Pattern KNOWN = Pattern.compile("(?m)^#(\\d+)\\s+INITED");
     private static final Pattern TRIED =
             Pattern.compile("(?m)^(?:#|stat::number_of_executed_units: +)(\\d+)");
 
@@ -164,12 +165,7 @@ final class Search {
 
     private void judge(int exit, Path log) throws IOException, InterruptedException {
         String output = Files.readString(log, ISO_8859_1);
-        long tried =
-                TRIED.matcher(output)
-                        .results()
-                        .mapToLong(count -> Long.parseLong(count.group(1)))
-                        .max()
-                        .orElse(0);
+        long tried = highest(TRIED, output) - highest(KNOWN, output);
         reporter.publishEntry(Soak.FUZZ_TRIED, Long.toString(tried));
         List<String> faults =
                 new ArrayList<>(
@@ -190,6 +186,14 @@ final class Search {
         if (!hasMetAPause) {
             assertThat(exit).as("Jazzer's exit code; see %s", log).isZero();
         }
+    }
+
+    private static long highest(Pattern count, String output) {
+        return count.matcher(output)
+                .results()
+                .mapToLong(found -> Long.parseLong(found.group(1)))
+                .max()
+                .orElse(0);
     }
 
     /** Whether Jazzer gave up on an input that keeps the limit on processor time. */

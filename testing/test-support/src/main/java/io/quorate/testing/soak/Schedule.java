@@ -22,8 +22,8 @@ import java.util.function.Predicate;
  */
 final class Schedule {
 
-    /** A shorter search would do little but start. */
-    private static final Duration SEARCH_MIN = Duration.ofSeconds(30);
+    /** A shorter search would do little but start, and replay its known inputs. */
+    private static final Duration SEARCH_MIN = Duration.ofMinutes(1);
 
     /** The shares of the kinds whose module has not had its turn yet, or has it now. */
     private final Map<Kind, Double> shares = new LinkedHashMap<>();

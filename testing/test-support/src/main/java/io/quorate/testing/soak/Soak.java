@@ -27,7 +27,7 @@ public final class Soak {
     /** The property with a file that such a test tries instead, from the checkout's root. */
     public static final String FUZZ_INPUT = "quorate.fuzz.input";
 
-    /** The key under which it reports the number of inputs that it has tried. */
+    /** The key under which it reports the number of new inputs that it has tried. */
     public static final String FUZZ_TRIED = "tried";
 
     /** The key under which it reports each file with an input that breaks a rule. */

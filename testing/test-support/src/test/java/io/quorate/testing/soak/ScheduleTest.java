@@ -21,7 +21,7 @@ class ScheduleTest {
 
     @Test
     void fuzzTargetsGetAThirdAndTheLastModuleAllThatIsLeft() {
-        assertThat(schedule.timeOf("fuzz", Duration.ofSeconds(900))).hasSeconds(300);
+        assertThat(schedule.timeOf("fuzz", Duration.ofMinutes(15))).hasSeconds(300);
 
         schedule.endTurnOf("fuzz");
 
@@ -46,14 +46,14 @@ class ScheduleTest {
         IntStream.range(0, 4)
                 .forEach(i -> kinds.add(new Kind("cases", "c" + i, "B#each", "", false)));
 
-        assertThat(new Schedule(kinds, new Random(1)).timeOf("cases", Duration.ofSeconds(900)))
+        assertThat(new Schedule(kinds, new Random(1)).timeOf("cases", Duration.ofMinutes(15)))
                 .hasSeconds(600);
     }
 
     @Test
     void eachTargetHasOneSearchThatIsWorthItsStart() {
-        assertThat(schedule.searchTimeOf(LUA, Duration.ofSeconds(300))).hasSeconds(150);
-        assertThat(schedule.searchTimeOf(LUA, Duration.ofSeconds(40))).hasSeconds(40);
+        assertThat(schedule.searchTimeOf(LUA, Duration.ofMinutes(5))).hasSeconds(150);
+        assertThat(schedule.searchTimeOf(LUA, Duration.ofSeconds(90))).hasSeconds(90);
 
         schedule.charge(LUA, Duration.ofSeconds(1));
         schedule.charge(LOG, Duration.ofSeconds(1));
