@@ -3,12 +3,18 @@ package io.quorate.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.testing.soak.Soak;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Plants each kind of fault in a small parser, and sees the replay or the search find it. */
 @Tag("slow")
@@ -54,6 +60,26 @@ class HarnessTest {
         assertThatThrownBy(() -> new Replay(impatient).refusedOf(List.of(input(LOOPS))))
                 .cause()
                 .hasMessage("the parser does not end");
+    }
+
+    @Test
+    void aTimeoutOfJazzerIsAFindingOnlyIfTheInputBreaksTheRuleAgain(@TempDir Path folder)
+            throws Exception {
+        List<Map<String, String>> reported = new ArrayList<>();
+        Search search = new Search(new Faulty(), 1, reported::add);
+        Path input = folder.resolve("timeout-1");
+        Path log =
+                Files.writeString(
+                        folder.resolve("log"),
+                        "#10\tINITED\n#25\tNEW\nTest unit written to " + input);
+
+        Files.write(input, input(0));
+        search.judge(70, log);
+        assertThat(reported).containsExactly(Map.of(Soak.FUZZ_TRIED, "15"));
+
+        Files.write(input, input(ALLOCATES));
+        assertThatThrownBy(() -> search.judge(70, log)).hasMessageContaining("timeout-1");
+        assertThat(reported).contains(Map.of(Soak.FUZZ_FINDING, input.toString()));
     }
 
     @Test

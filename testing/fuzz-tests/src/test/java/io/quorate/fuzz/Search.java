@@ -163,7 +163,8 @@ final class Search {
         }
     }
 
-    private void judge(int exit, Path log) throws IOException, InterruptedException {
+    /** Reports what a log of Jazzer says, and fails on a finding. */
+    void judge(int exit, Path log) throws IOException, InterruptedException {
         String output = Files.readString(log, ISO_8859_1);
         long tried = highest(TRIED, output) - highest(KNOWN, output);
         reporter.publishEntry(Soak.FUZZ_TRIED, Long.toString(tried));

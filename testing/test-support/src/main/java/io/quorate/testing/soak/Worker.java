@@ -22,8 +22,16 @@ final class Worker implements AutoCloseable {
     /** The file in a module's folder to which {@code ./verify} writes its tests' class path. */
     static final String CLASS_PATH = "target/test-class-path.txt";
 
-    /** For one request. A busy or paused machine does not add to it. */
-    private static final Duration PROCESSOR_TIME_MAX = Duration.ofMinutes(5);
+    /**
+     * What one request may take.
+     *
+     * @param processorTime ends an endless loop. A busy machine does not add to it
+     * @param wallTime ends a deadlock. A pause of the machine adds only a second to it
+     */
+    record Limits(Duration processorTime, Duration wallTime) {
+
+        static final Limits USUAL = new Limits(Duration.ofMinutes(5), Duration.ofMinutes(30));
+    }
 
     private final Process process;
     private final Writer requests;
@@ -62,7 +70,7 @@ final class Worker implements AutoCloseable {
     }
 
     List<Kind> kinds(String module) throws IOException, InterruptedException {
-        return ask(PROCESSOR_TIME_MAX, WorkerMain.LIST, module).stream()
+        return ask(Limits.USUAL, WorkerMain.LIST, module).stream()
                 .filter(line -> !line.isEmpty())
                 .map(line -> Kind.of(Fields.split(line)))
                 .toList();
@@ -70,30 +78,32 @@ final class Worker implements AutoCloseable {
 
     /** Runs the world of a seed, or searches a fuzz target for a time. */
     Outcome run(Kind kind, long seed, Duration time) throws IOException, InterruptedException {
-        return run(kind, seed, time, PROCESSOR_TIME_MAX);
+        Duration wallTime =
+                Limits.USUAL.wallTime().plus(kind.isFuzzTarget() ? time : Duration.ZERO);
+        return run(kind, seed, time, new Limits(Limits.USUAL.processorTime(), wallTime));
     }
 
-    Outcome run(Kind kind, long seed, Duration time, Duration processorTimeMax)
+    Outcome run(Kind kind, long seed, Duration time, Limits limits)
             throws IOException, InterruptedException {
         return Outcome.of(
                 ask(
-                        processorTimeMax,
+                        limits,
                         WorkerMain.RUN,
                         kind.id(),
                         Long.toString(seed),
                         Long.toString(Math.max(1, time.toSeconds()))));
     }
 
-    private List<String> ask(Duration processorTimeMax, String... request)
+    private List<String> ask(Limits limits, String... request)
             throws IOException, InterruptedException {
-        Duration limit = processorTime().plus(processorTimeMax);
+        Duration limit = processorTime().plus(limits.processorTime());
         requests.write(Fields.join(List.of(request)) + "\n");
         requests.flush();
         FutureTask<String> answer = new FutureTask<>(answers::readLine);
         Thread reader = new Thread(answer, "soak-answer");
         reader.setDaemon(true);
         reader.start();
-        while (processorTime().compareTo(limit) < 0) {
+        for (long left = limits.wallTime().toSeconds(); left > 0; left--) {
             try {
                 String line = answer.get(1, TimeUnit.SECONDS);
                 if (line == null) {
@@ -103,11 +113,16 @@ final class Worker implements AutoCloseable {
             } catch (ExecutionException e) {
                 throw new IOException("the JVM does not answer", e);
             } catch (TimeoutException running) {
-                // The loop looks at the processor time again.
+                if (processorTime().compareTo(limit) > 0) {
+                    throw new IOException(
+                            "it has not ended in "
+                                    + limits.processorTime().toSeconds()
+                                    + " s of processor time",
+                            running);
+                }
             }
         }
-        throw new IOException(
-                "it has not ended in " + processorTimeMax.toSeconds() + " s of processor time");
+        throw new IOException("it has not ended in " + limits.wallTime().toSeconds() + " s");
     }
 
     private Duration processorTime() {

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
@@ -186,8 +188,13 @@ class SoakTest {
         assertThat(output.toString(UTF_8)).contains("Left out for lack of time: 1 ");
     }
 
-    @Test
-    void anEndlessWorldIsGivenUpByItsProcessorTime() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"1, 600, 1 s of processor time", "600, 1, 1 s"})
+    void anEndlessWorldIsGivenUpAtEitherLimit(int processorSeconds, int wallSeconds, String limit)
+            throws Exception {
+        Worker.Limits limits =
+                new Worker.Limits(
+                        Duration.ofSeconds(processorSeconds), Duration.ofSeconds(wallSeconds));
         try (Worker worker = new Worker(module, root.resolve("log"))) {
             List<Kind> kinds = worker.kinds("sample");
             Kind loops =
@@ -196,8 +203,8 @@ class SoakTest {
                             .findAny()
                             .orElseThrow();
 
-            assertThatThrownBy(() -> worker.run(loops, 1, Duration.ZERO, Duration.ofSeconds(1)))
-                    .hasMessageContaining("has not ended in 1 s of processor time");
+            assertThatThrownBy(() -> worker.run(loops, 1, Duration.ZERO, limits))
+                    .hasMessage("it has not ended in " + limit);
         }
     }
 }
