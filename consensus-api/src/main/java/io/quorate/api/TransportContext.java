@@ -10,15 +10,27 @@ import java.util.List;
  * @param peers the initial peers; the list may include this node
  * @param limits the limits for payloads and queues
  * @param settings the provider's own settings
+ * @param names looks up the host names of peers
  */
 public record TransportContext(
         Handshake handshake,
         String listenAddress,
         List<Member> peers,
         TransportLimits limits,
-        Settings settings) {
+        Settings settings,
+        NameService names) {
 
     public TransportContext {
         peers = List.copyOf(peers);
+    }
+
+    /** A context with the JVM's own name service. */
+    public TransportContext(
+            Handshake handshake,
+            String listenAddress,
+            List<Member> peers,
+            TransportLimits limits,
+            Settings settings) {
+        this(handshake, listenAddress, peers, limits, settings, NameService.SYSTEM);
     }
 }

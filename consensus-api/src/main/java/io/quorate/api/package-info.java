@@ -33,7 +33,7 @@
  *       for repairs.
  *   <li>A transport: {@link TransportProvider} creates a {@link Transport}, which moves each {@link
  *       Envelope} on a {@link Channel}. A node identifies itself by a {@link Handshake}, and its
- *       certificate by a {@link CertificateIdentity}.
+ *       certificate by a {@link CertificateIdentity}. A {@link NameService} finds its peers.
  *   <li>A storage: {@link StorageProvider} opens a {@link Storage}, with a {@link ReplicaLog} and a
  *       {@link SnapshotStore} for each group.
  * </ul>

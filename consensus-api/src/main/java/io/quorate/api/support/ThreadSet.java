@@ -23,8 +23,17 @@ public final class ThreadSet {
 
     private static final long TIMER_IDLE_SECONDS = 10;
 
-    private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    private final @Nullable ClassLoader loader;
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+
+    public ThreadSet() {
+        this(Thread.currentThread().getContextClassLoader());
+    }
+
+    /** For a set that outlives its creator, whose class loader it must not keep. */
+    ThreadSet(@Nullable ClassLoader loader) {
+        this.loader = loader;
+    }
 
     /** Creates daemon threads with this name, which belong to this set. */
     public ThreadFactory factory(String name) {

@@ -20,6 +20,7 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,8 @@ final class PlainProtocol implements SocketProtocol {
         Greeting theirs = hello.greeting();
         Greeting mine = local.greeting(Optional.empty());
         Channel channel = PlainWire.channel(hello);
-        try (InboundSession session = inbound.admit(theirs, Optional.empty(), channel)) {
+        InetAddress source = socket.getInetAddress();
+        try (InboundSession session = inbound.admit(theirs, Optional.empty(), channel, source)) {
             PlainWire.write(new Hello(mine, ""), out);
             socket.setSoTimeout(local.readTimeoutMillis(theirs));
             onAdmitted.run();

@@ -51,7 +51,7 @@ public final class GrpcTransportProvider implements TransportProvider {
 
     private static Optional<String> hostProblem(HostPort address) {
         try {
-            PeerNameResolver.target(address);
+            PeerChannels.authority(address);
             return Optional.empty();
         } catch (URISyntaxException e) {
             return Optional.of("'" + address.host() + "' is no host name");

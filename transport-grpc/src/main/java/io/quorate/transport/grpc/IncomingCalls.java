@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc;
 
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
@@ -11,7 +12,10 @@ import io.quorate.transport.net.CallerRefusedException;
 import io.quorate.transport.net.Greeting;
 import io.quorate.transport.net.Inbound;
 import io.quorate.transport.net.InboundSession;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements the peer service: checks the greeting of each call, and refuses the caller or starts
@@ -53,7 +57,12 @@ final class IncomingCalls {
         }
         InboundSession session;
         try {
-            session = inbound.admit(theirs.get(), context.peer(call.getAttributes()), channel);
+            session =
+                    inbound.admit(
+                            theirs.get(),
+                            context.peer(call.getAttributes()),
+                            channel,
+                            source(call));
         } catch (CallerRefusedException e) {
             return refuse(call, e.reason());
         }
@@ -68,6 +77,13 @@ final class IncomingCalls {
                 context.settings().keepaliveNanos(),
                 channel == Channel.BULK ? BULK_AHEAD : MESSAGES_AHEAD);
         return stream;
+    }
+
+    private static @Nullable InetAddress source(ServerCall<?, ?> call) {
+        return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
+                        instanceof InetSocketAddress remote
+                ? remote.getAddress()
+                : null;
     }
 
     private BatchReader reader(NodeId from) {

@@ -6,8 +6,7 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.grpc.netty.NettyChannelBuilder;
-import io.netty.channel.ChannelOption;
+import io.grpc.StatusException;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.quorate.api.CertificateIdentity;
@@ -19,10 +18,10 @@ import io.quorate.api.HostPort;
 import io.quorate.transport.grpc.v1.Beat;
 import io.quorate.transport.net.Greeting;
 import io.quorate.transport.net.Link;
-import io.quorate.transport.net.NetSettings;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One connection to one peer for one channel, with a single streaming call on it. It is never
- * reused: after a failure, {@link StreamOutbound} creates another one, which resolves the host name
- * again and uses the current TLS files.
+ * reused: after a failure, {@link StreamOutbound} creates another one, which dials again and uses
+ * the current TLS files.
  *
  * <p>Confined to one event loop, on which gRPC also runs its callbacks.
  */
@@ -40,13 +39,8 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     /** The call stops being ready for more batches once gRPC has buffered this many bytes. */
     private static final int READY_BYTES = 256 << 10;
 
-    private static final int BEAT_BYTES_MAX = 1_024;
-
     /** A batch of this size fits into a packet of any link. */
     private static final int SMALL_BYTES_MAX = 1_024;
-
-    /** The shortest interval between HTTP/2 keep-alive pings that gRPC accepts. */
-    private static final long HTTP_KEEPALIVE_MIN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
      * The number of keep-alive intervals between two pings, while the round trip is steady. With a
@@ -62,11 +56,13 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     private final Channel channel;
     private final GrpcContext context;
     private final EventLoop loop;
+    private @Nullable CompletableFuture<ManagedChannel> dialing;
     private @Nullable ManagedChannel grpc;
     private @Nullable ClientCall<BatchStream, Beat> call;
     private @Nullable ScheduledFuture<?> handshake;
     private @Nullable AlignedTimer keepaliveTimer;
     private boolean established;
+    private boolean isClosed;
 
     /** The send time of the unanswered ping, which also identifies it; 0 if there is none. */
     private long ping;
@@ -92,21 +88,37 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     }
 
     void open() {
-        ManagedChannel dialed;
+        long deadline = System.nanoTime() + context.settings().connectTimeoutNanos();
         try {
-            dialed = dial(HostPort.parse(link.address()));
-        } catch (ConsensusException e) {
-            loop.execute(() -> owner.onLost(this, e.error().message()));
-            return;
-        } catch (RuntimeException | URISyntaxException e) {
-            // gRPC may reject an address that HostPort accepts.
-            loop.execute(
-                    () ->
-                            owner.onLost(
-                                    this, "cannot call " + link.address() + ": " + e.getMessage()));
-            return;
+            HostPort target = HostPort.parse(link.address());
+            PeerChannels channels = new PeerChannels(target, context, loop);
+            dialing =
+                    link.dial(
+                            channel, target, loop, channels::connect, ManagedChannel::shutdownNow);
+        } catch (ConsensusException | URISyntaxException e) {
+            dialing = CompletableFuture.failedFuture(e);
         }
+        dialing.whenCompleteAsync(
+                (dialed, failure) -> {
+                    if (failure != null) {
+                        owner.onLost(this, describe(failure));
+                    } else if (isClosed) {
+                        dialed.shutdownNow();
+                    } else {
+                        greet(dialed, deadline);
+                    }
+                },
+                loop);
+    }
+
+    private void greet(ManagedChannel dialed, long deadlineNanos) {
         grpc = dialed;
+        long millis = TimeUnit.NANOSECONDS.toMillis(context.settings().connectTimeoutNanos());
+        handshake =
+                loop.schedule(
+                        () -> owner.onLost(this, "no handshake within " + millis + " ms"),
+                        deadlineNanos - System.nanoTime(),
+                        TimeUnit.NANOSECONDS);
         ClientCall<BatchStream, Beat> started =
                 dialed.newCall(Wire.sending(channel), callOptions());
         call = started;
@@ -114,47 +126,6 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         started.start(this, GreetingCodec.toMetadata(greeting));
         started.setMessageCompression(true);
         started.request(2);
-        long timeout = context.settings().connectTimeoutNanos();
-        handshake =
-                loop.schedule(
-                        () ->
-                                owner.onLost(
-                                        this,
-                                        "no handshake within "
-                                                + TimeUnit.NANOSECONDS.toMillis(timeout)
-                                                + " ms"),
-                        timeout,
-                        TimeUnit.NANOSECONDS);
-    }
-
-    private ManagedChannel dial(HostPort address) throws URISyntaxException {
-        NetSettings settings = context.settings();
-        NettyChannelBuilder builder =
-                NettyChannelBuilder.forTarget(PeerNameResolver.target(address))
-                        .eventLoopGroup(loop)
-                        .channelType(GrpcThreads.channelType())
-                        // A node that starts on this machine may need the connection's local port.
-                        .withOption(ChannelOption.SO_REUSEADDR, true)
-                        .executor(context.threads().workers())
-                        .offloadExecutor(context.threads().workers())
-                        .withOption(
-                                ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                                Math.toIntExact(
-                                        TimeUnit.NANOSECONDS.toMillis(
-                                                settings.connectTimeoutNanos())))
-                        .keepAliveTime(
-                                Math.max(settings.keepaliveNanos(), HTTP_KEEPALIVE_MIN_NANOS),
-                                TimeUnit.NANOSECONDS)
-                        .keepAliveTimeout(settings.keepaliveTimeoutNanos(), TimeUnit.NANOSECONDS)
-                        .keepAliveWithoutCalls(true)
-                        .maxInboundMessageSize(BEAT_BYTES_MAX)
-                        .maxInboundMetadataSize(Wire.METADATA_BYTES_MAX)
-                        .compressorRegistry(Zstd.compressors())
-                        .proxyDetector(target -> null)
-                        .disableServiceConfigLookUp()
-                        .disableRetry();
-        Tls tls = context.tls();
-        return (tls == null ? builder.usePlaintext() : builder.sslContext(tls.client())).build();
     }
 
     private CallOptions callOptions() {
@@ -197,6 +168,10 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
 
     /** Cancels the call, and closes the connection. */
     void close(String why) {
+        isClosed = true;
+        if (dialing != null) {
+            dialing.cancel(false);
+        }
         if (handshake != null) {
             handshake.cancel(false);
         }
@@ -344,6 +319,15 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         String why =
                 GreetingCodec.of(trailers).flatMap(this::refusal).orElseGet(() -> describe(status));
         owner.onLost(this, why);
+    }
+
+    private String describe(Throwable failure) {
+        if (failure instanceof ConsensusException invalid) {
+            return invalid.error().message();
+        }
+        return failure instanceof StatusException failed
+                ? describe(failed.getStatus())
+                : "cannot reach " + link.address() + ": " + failure.getMessage();
     }
 
     private String describe(Status status) {

@@ -45,6 +45,9 @@ final class StreamOutbound implements Outbound {
     private @Nullable ScheduledFuture<?> nextAttempt;
     private boolean isClosed;
 
+    /** Whether the peer has called since the last attempt began. */
+    private boolean skipsBackoff;
+
     StreamOutbound(Link link, Channel channel, GrpcContext context) {
         this.link = link;
         this.channel = channel;
@@ -95,6 +98,7 @@ final class StreamOutbound implements Outbound {
     public void nudge() {
         execute(
                 () -> {
+                    skipsBackoff = true;
                     if (nextAttempt != null) {
                         connect();
                     }
@@ -146,6 +150,7 @@ final class StreamOutbound implements Outbound {
             return;
         }
         cancelNextAttempt();
+        skipsBackoff = false;
         queue.open();
         OutboundConnection created = new OutboundConnection(this, link, channel, context, loop);
         connection = created;
@@ -155,6 +160,7 @@ final class StreamOutbound implements Outbound {
     /** Called when the handshake has succeeded. Callbacks of replaced connections are ignored. */
     void onConnected(OutboundConnection source) {
         if (source == connection) {
+            skipsBackoff = false;
             state.onConnected();
             drain();
         }
@@ -181,7 +187,9 @@ final class StreamOutbound implements Outbound {
             return;
         }
         closeConnection(why);
-        nextAttempt = loop.schedule(this::connect, state.onFailed(why), TimeUnit.NANOSECONDS);
+        long waitNanos = state.onFailed(why);
+        nextAttempt =
+                loop.schedule(this::connect, skipsBackoff ? 0 : waitNanos, TimeUnit.NANOSECONDS);
     }
 
     private void closeConnection(String why) {

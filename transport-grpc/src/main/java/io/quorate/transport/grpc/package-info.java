@@ -6,7 +6,7 @@
  * settings. To read the code, begin at {@code GrpcNetwork}.
  *
  * <ul>
- *   <li>Sending: {@code StreamOutbound}, {@code BatchStream}, {@code PeerNameResolver}, and {@code
+ *   <li>Sending: {@code StreamOutbound}, {@code BatchStream}, {@code PeerChannels}, and {@code
  *       OutboundConnection}, which also turns compression on.
  *   <li>Receiving: {@code PeerServer}, {@code ServerSockets}, {@code IncomingCalls}, {@code
  *       InboundStream}, {@code BatchReader}. {@code UnknownCallers} and {@code AnonymousCallLimit}

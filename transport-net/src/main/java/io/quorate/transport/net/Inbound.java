@@ -6,6 +6,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.Envelope;
 import io.quorate.api.Handshake;
 import io.quorate.api.NodeId;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,6 +65,21 @@ public final class Inbound {
     public InboundSession admit(
             Greeting theirs, Optional<CertificateIdentity> proven, Channel channel)
             throws CallerRefusedException {
+        return admit(theirs, proven, channel, null);
+    }
+
+    /**
+     * Like {@link #admit(Greeting, Optional, Channel)}, and lets this node find a peer that has
+     * moved before its lookups do.
+     *
+     * @param source the IP address from which the connection comes; null if it is unknown
+     */
+    public InboundSession admit(
+            Greeting theirs,
+            Optional<CertificateIdentity> proven,
+            Channel channel,
+            @Nullable InetAddress source)
+            throws CallerRefusedException {
         Optional<String> refusal = refusal(theirs, proven);
         if (refusal.isPresent()) {
             throw new CallerRefusedException(refusal.get());
@@ -74,7 +90,7 @@ public final class Inbound {
             throw new CallerRefusedException(
                     "too many connections from nodes that are not members");
         }
-        return new Session(theirs.handshake(), channel, lane.get());
+        return new Session(theirs.handshake(), channel, lane.get(), source);
     }
 
     private final class Session implements InboundSession {
@@ -82,19 +98,25 @@ public final class Inbound {
         private final UUID presented;
         private final Channel channel;
         private final InboundLane lane;
+        private final @Nullable InetAddress source;
         private volatile @Nullable Inflow flow;
 
-        Session(Handshake caller, Channel channel, InboundLane lane) {
+        Session(Handshake caller, Channel channel, InboundLane lane, @Nullable InetAddress source) {
             this.from = caller.node();
             this.presented = caller.incarnation();
             this.channel = channel;
             this.lane = lane;
+            this.source = source;
         }
 
         @Override
         public void open(Inflow connection) {
             flow = connection;
             lane.take(connection);
+            Link link = links.apply(from);
+            if (link != null && source != null && channel == Channel.MESSAGES) {
+                link.called(this, presented, source);
+            }
             entered(from);
         }
 
@@ -116,6 +138,10 @@ public final class Inbound {
 
         @Override
         public void close() {
+            Link link = links.apply(from);
+            if (link != null) {
+                link.hungUp(this);
+            }
             leave(from);
         }
     }

@@ -2,14 +2,22 @@ package io.quorate.transport.net;
 
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
+import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +34,7 @@ public final class Link {
     private static final Logger LOG = LoggerFactory.getLogger(Link.class);
 
     private final NodeId peer;
+    private final Dialer dialer;
     private final LongAdder sent = new LongAdder();
     private final LongAdder sentBytes = new LongAdder();
     private final LongAdder batches = new LongAdder();
@@ -69,8 +78,9 @@ public final class Link {
      * @param listed the peer's address in the membership
      * @param configured the peer's address in this node's config; null if it has none
      */
-    Link(NodeId peer, String listed, @Nullable String configured) {
+    Link(NodeId peer, String listed, @Nullable String configured, Dialer dialer) {
         this.peer = peer;
+        this.dialer = dialer;
         this.listed = listed;
         this.configured = configured;
         this.address = listed;
@@ -89,6 +99,40 @@ public final class Link {
     /** The peer's address in the membership. */
     String listed() {
         return listed;
+    }
+
+    /**
+     * Opens a connection to the peer within {@code connect_timeout}, and never blocks. It looks up
+     * the host apart, and begins staggered attempts at the peer's IP addresses, of which the first
+     * to succeed wins. Cancelling the future ends all attempts.
+     *
+     * <p>Send the greeting only on the connection that is returned, and check the peer's
+     * certificate against {@code target}. The link may also use the functions later, to find out
+     * whether the peer is still there.
+     *
+     * @param target the {@link #address} of this attempt
+     * @param loop a single thread
+     * @param connect begins an attempt at one IP address, on the loop, and must not block; it must
+     *     end the attempt if its future is cancelled
+     * @param close closes a connection that is not needed, on any thread
+     */
+    public <T> CompletableFuture<T> dial(
+            Channel channel,
+            HostPort target,
+            ScheduledExecutorService loop,
+            Function<InetSocketAddress, CompletableFuture<T>> connect,
+            Consumer<T> close) {
+        return dialer.dial(channel, target, loop, connect, close);
+    }
+
+    /** Records that a process of the peer has passed the handshake on an incoming connection. */
+    void called(InboundSession session, UUID process, InetAddress from) {
+        dialer.called(session, process, from, () -> outbounds().forEach(Outbound::reconnect));
+    }
+
+    /** Records that an incoming connection has ended. */
+    void hungUp(InboundSession session) {
+        dialer.hungUp(session);
     }
 
     /** Sets what runs after each failed attempt to connect. */
@@ -140,6 +184,7 @@ public final class Link {
     /** Closes the link permanently. */
     void close() {
         outbounds().forEach(Outbound::close);
+        dialer.close();
     }
 
     private List<Outbound> outbounds() {
@@ -180,6 +225,7 @@ public final class Link {
     /** Records that a handshake with the peer has succeeded. */
     public void connected(Channel channel) {
         padding.ifPresent(each -> each.onConnected(channel));
+        dialer.established(channel);
         if (channel == Channel.MESSAGES) {
             synchronized (this) {
                 wasUp = true;

@@ -12,6 +12,7 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
+import io.quorate.api.support.HostLookups;
 import io.quorate.api.support.OpenParts;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,6 +46,7 @@ public final class NetTransport implements Transport {
     private final Network network;
     private final Optional<TlsReload> tls;
     private final HostPort address;
+    private final HostLookups lookups;
     private final Listeners listeners = new Listeners();
     private final Map<NodeId, Link> links = new ConcurrentSkipListMap<>();
 
@@ -100,6 +102,7 @@ public final class NetTransport implements Transport {
                         network.carriesLargePayloads());
         this.network = network;
         this.tls = tls;
+        this.lookups = new HostLookups(context.names()::lookUp);
         this.inbound = new Inbound(local, listeners, links::get);
         this.address = HostPort.parse(context.listenAddress());
         context.peers().forEach(peer -> configured.put(peer.id(), peer.address()));
@@ -218,7 +221,8 @@ public final class NetTransport implements Transport {
     private void connect(NodeId id, String where) {
         Link known = links.get(id);
         if (known == null) {
-            Link link = new Link(id, where, configured.get(id));
+            Dialer dialer = new Dialer(id, lookups, local.settings().connectTimeoutNanos());
+            Link link = new Link(id, where, configured.get(id), dialer);
             link.onUnreachable(() -> inbound.reportIfDown(id));
             links.put(id, link);
             Network.Running now = running;
@@ -257,7 +261,8 @@ public final class NetTransport implements Transport {
                 () -> Link.close(links.values(), graceDeadline),
                 () -> stopping.stop(graceDeadline),
                 () -> listeners.close(graceDeadline),
-                () -> stopping.close(now + CLOSE_NANOS));
+                () -> stopping.close(now + CLOSE_NANOS),
+                lookups::close);
         LOG.info("node {} has stopped listening for peers", self());
     }
 }

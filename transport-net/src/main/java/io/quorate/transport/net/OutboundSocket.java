@@ -5,16 +5,17 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Envelope;
 import io.quorate.api.HostPort;
+import io.quorate.api.support.BlockingSockets;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -45,6 +46,9 @@ final class OutboundSocket {
      */
     private @Nullable Socket socket;
 
+    /** The race for that socket. Guarded by this. */
+    private @Nullable Future<Socket> dialing;
+
     private volatile @Nullable String failure;
     private volatile boolean isEstablished;
 
@@ -62,13 +66,22 @@ final class OutboundSocket {
      *
      * @throws ConsensusException if either node refuses the other
      */
-    SocketProtocol.Connection connect() throws IOException {
-        long millis = TimeUnit.NANOSECONDS.toMillis(local.settings().connectTimeoutNanos());
-        Runnable timeOut = () -> abort("no handshake within " + millis + " ms");
-        Future<?> timer = parts.threads().timer().schedule(timeOut, millis, TimeUnit.MILLISECONDS);
+    SocketProtocol.Connection connect() throws IOException, InterruptedException {
+        long timeout = local.settings().connectTimeoutNanos();
+        long deadline = System.nanoTime() + timeout;
+        HostPort target = HostPort.parse(address);
+        Socket dialed = dial(target);
+        Runnable timeOut =
+                () ->
+                        abort(
+                                "no handshake within "
+                                        + TimeUnit.NANOSECONDS.toMillis(timeout)
+                                        + " ms");
+        Future<?> timer =
+                parts.threads()
+                        .timer()
+                        .schedule(timeOut, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         try {
-            HostPort target = HostPort.parse(address);
-            Socket dialed = dial(target);
             SocketProtocol.Connection connection =
                     parts.protocol().connect(dialed, target, link, channel);
             SocketProtocol.HandshakeResponse response =
@@ -82,31 +95,34 @@ final class OutboundSocket {
         }
     }
 
-    /** Resolves the host again, since it may have moved, and tries its IP addresses in turn. */
-    private Socket dial(HostPort target) throws IOException {
-        IOException problem = new UnknownHostException(target.host());
-        for (InetAddress ip : InetAddress.getAllByName(target.host())) {
-            Socket candidate = newSocket();
-            try {
-                candidate.setTcpNoDelay(true);
-                candidate.connect(new InetSocketAddress(ip, target.port()));
-                return candidate;
-            } catch (IOException e) {
-                problem = e;
-                SocketNetwork.closeQuietly(candidate);
+    private Socket dial(HostPort target) throws IOException, InterruptedException {
+        TransportThreads threads = parts.threads();
+        CompletableFuture<Socket> race =
+                link.dial(
+                        channel,
+                        target,
+                        threads.timer(),
+                        ip -> BlockingSockets.connect(ip, task -> threads.start("dial", task)),
+                        BlockingSockets::close);
+        race.thenAccept(this::own);
+        synchronized (this) {
+            dialing = race;
+            if (failure != null) {
+                race.cancel(false);
             }
         }
-        throw problem;
+        try {
+            return race.get();
+        } catch (ExecutionException | CancellationException e) {
+            throw new IOException(e);
+        }
     }
 
-    private synchronized Socket newSocket() throws IOException {
+    private synchronized void own(Socket dialed) {
+        socket = dialed;
         if (failure != null) {
-            throw new IOException(failure);
+            SocketNetwork.closeQuietly(dialed);
         }
-        socket = new Socket();
-        // A node that starts on this machine may need the connection's local port.
-        socket.setReuseAddress(true);
-        return socket;
     }
 
     private void check(SocketProtocol.HandshakeResponse response) {
@@ -211,8 +227,6 @@ final class OutboundSocket {
         String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
         if (cause instanceof EOFException) {
             text = "it closed the connection";
-        } else if (cause instanceof UnknownHostException) {
-            text = "unknown host " + text;
         }
         abort((isEstablished ? "lost " : "cannot reach ") + address + ": " + text);
     }
@@ -221,6 +235,9 @@ final class OutboundSocket {
     synchronized void abort(String why) {
         if (failure == null) {
             failure = why;
+            if (dialing != null) {
+                dialing.cancel(false);
+            }
             if (socket != null) {
                 SocketNetwork.closeQuietly(socket);
             }

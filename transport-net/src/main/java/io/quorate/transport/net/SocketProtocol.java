@@ -18,7 +18,7 @@ public interface SocketProtocol {
     /**
      * Wraps a socket that this node has just connected to a peer. A TLS handshake belongs here.
      *
-     * @param address the address that was dialed
+     * @param address the peer's address, whose host its certificate must name
      */
     Connection connect(Socket socket, HostPort address, Link link, Channel channel)
             throws IOException;

@@ -12,6 +12,8 @@
  *   <li>Sending: a {@link Link} has an {@link Outbound} for each channel. {@link OutboundState} has
  *       its {@link SendQueue} and reconnects, after the delay of a {@link Backoff} that {@link
  *       NetSettings} sets. {@code Padding} finds links that lose large packets.
+ *   <li>Finding a peer: {@link Link#dial}. {@code Dialer} chooses among the addresses of its name
+ *       and its {@code CallerAddress}.
  *   <li>Receiving: {@link Inbound} admits a peer's connection as an {@link InboundSession}, and
  *       delivers its envelopes through an {@link InboundLane}.
  *   <li>The handshake: {@link Greeting}, which also checks that a certificate belongs to the peer.

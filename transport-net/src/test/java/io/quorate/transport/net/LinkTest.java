@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Channel;
 import io.quorate.api.NodeId;
+import io.quorate.api.support.HostLookups;
 import org.junit.jupiter.api.Test;
 
 class LinkTest {
 
-    private final Link link = new Link(NodeId.of(2), "localhost:1", null);
+    private final Link link =
+            new Link(
+                    NodeId.of(2),
+                    "localhost:1",
+                    null,
+                    new Dialer(NodeId.of(2), HostLookups.ofClients(), 1));
 
     @Test
     void reportsTheTimeOfALossOnlyIfThereWasAConnection() {

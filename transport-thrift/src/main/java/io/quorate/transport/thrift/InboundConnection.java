@@ -71,7 +71,8 @@ final class InboundConnection implements Inflow {
         Channel channel = GreetingCodec.channel(args.hello);
         Answer response =
                 new Answer(GreetingCodec.encode(local.greeting(Optional.empty()), channel));
-        try (InboundSession session = inbound.admit(theirs, framed.peer(), channel)) {
+        try (InboundSession session =
+                inbound.admit(theirs, framed.peer(), channel, socket.getInetAddress())) {
             respond(call, response);
             socket.setSoTimeout(local.readTimeoutMillis(theirs));
             onAdmitted.run();

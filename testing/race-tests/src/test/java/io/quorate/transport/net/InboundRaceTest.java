@@ -8,6 +8,7 @@ import static io.quorate.races.Schedules.explore;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.Replicas;
+import io.quorate.api.support.HostLookups;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.races.Schedules;
@@ -137,7 +138,12 @@ class InboundRaceTest {
         explore(
                 30,
                 () -> {
-                    Link link = new Link(TWO, "old", "configured");
+                    Link link =
+                            new Link(
+                                    TWO,
+                                    "old",
+                                    "configured",
+                                    new Dialer(TWO, HostLookups.ofClients(), 1));
                     concurrently(
                             () -> link.moveTo("new"),
                             () -> link.disconnected(Channel.MESSAGES, "lost"));
