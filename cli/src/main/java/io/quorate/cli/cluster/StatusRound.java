@@ -1,6 +1,8 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.api.HostPort;
 import io.quorate.api.support.FutureFailure;
+import io.quorate.api.support.HostLookups;
 import io.quorate.cli.command.BackgroundTasks;
 import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.SharedTimeout;
@@ -25,7 +27,8 @@ import java.util.function.Supplier;
 
 /**
  * Requests the status of the given nodes and of the members they list, within one timeout. The
- * members behind an application's admin port get a second one.
+ * members behind an application's admin port get a second one, and so do those whose names take
+ * long to look up.
  */
 final class StatusRound implements AutoCloseable {
 
@@ -36,6 +39,7 @@ final class StatusRound implements AutoCloseable {
      */
     private static final Duration FRESH = Duration.ofSeconds(1);
 
+    private static final HostLookups LOOKUPS = HostLookups.ofClients();
     private static final Executor DIAGNOSES = BackgroundTasks.named("diagnose");
 
     private final KvClientConfig config;
@@ -86,6 +90,7 @@ final class StatusRound implements AutoCloseable {
         boolean isDone = false;
         boolean isRelayed = false;
         while (!next.isEmpty() || !isDone) {
+            awaitLookups(next);
             next.forEach(endpoint -> outcomes.put(endpoint, call(endpoint)));
             // Wait for the pending calls, for at most half of the remaining time, before calling
             // newly discovered members. Without a wait, a node whose reply is pending could be
@@ -112,6 +117,36 @@ final class StatusRound implements AutoCloseable {
             nodes.renew(endpoint -> status(endpoint, () -> FRESH));
         }
         return nodes;
+    }
+
+    /** A slow name server must not make healthy nodes look unreachable. */
+    private void awaitLookups(Set<String> routes) {
+        long begin = System.nanoTime();
+        CompletableFuture<?>[] ends =
+                routes.stream()
+                        .flatMap(
+                                route ->
+                                        HostPort.findLenient(NodeRoute.parse(route).endpoint())
+                                                .stream())
+                        .map(HostPort::host)
+                        .filter(
+                                host ->
+                                        HostLookups.isName(host)
+                                                && LOOKUPS.addresses(host).isEmpty())
+                        .map(StatusRound::lookUp)
+                        .toArray(CompletableFuture<?>[]::new);
+        CompletableFuture.allOf(ends)
+                .completeOnTimeout(null, config.timeout().toNanos(), TimeUnit.NANOSECONDS)
+                .join();
+        if (System.nanoTime() - begin > FRESH.toNanos()) {
+            time.restart();
+        }
+    }
+
+    private static CompletableFuture<?> lookUp(String host) {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        LOOKUPS.lookUp(host, () -> ended.complete(null));
+        return ended;
     }
 
     private Duration left() {

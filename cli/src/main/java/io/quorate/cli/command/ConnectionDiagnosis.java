@@ -1,13 +1,17 @@
 package io.quorate.cli.command;
 
 import io.quorate.api.HostPort;
+import io.quorate.api.support.AddressRace;
+import io.quorate.api.support.BlockingSockets;
+import io.quorate.api.support.HostLookups;
+import io.quorate.api.support.ThreadSet;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.protocol.KvTls;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -15,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
@@ -31,6 +38,8 @@ final class ConnectionDiagnosis {
             new KvTls(Optional.empty(), Optional.empty(), Optional.empty());
     private static final Executor PROBES = BackgroundTasks.named("probe");
 
+    private static final HostLookups LOOKUPS = HostLookups.ofClients();
+
     private final KvClientConfig config;
     private final Map<Cause, List<String>> endpoints = new EnumMap<>(Cause.class);
 
@@ -41,6 +50,7 @@ final class ConnectionDiagnosis {
         UNTRUSTED,
         REFUSED,
         UNKNOWN_HOST,
+        NO_LOOKUP,
         UNREACHABLE,
         SLOW
     }
@@ -74,6 +84,7 @@ final class ConnectionDiagnosis {
             case UNTRUSTED -> "no trusted connection to " + all;
             case REFUSED -> "no server at " + all + " (connection refused)";
             case UNKNOWN_HOST -> "unknown host: " + all;
+            case NO_LOOKUP -> "no answer from the name server for " + all;
             case UNREACHABLE -> "no connection to " + all;
             case SLOW -> "no answer within " + seconds(config) + " s from " + all;
         };
@@ -100,23 +111,41 @@ final class ConnectionDiagnosis {
                             ? "start the cluster: quorate up" + again
                             : "is it started, and the port right?";
             case UNKNOWN_HOST, UNREACHABLE -> "is the address right?";
+            case NO_LOOKUP ->
+                    "check the name server, or use IP addresses; --timeout gives it more time";
             case SLOW -> "check it: quorate status" + again + "; --timeout gives it more time";
         };
     }
 
     private Cause cause(String endpoint) {
         HostPort node = HostPort.findLenient(endpoint).orElseThrow();
-        try (Socket socket = new Socket()) {
-            InetSocketAddress address = new InetSocketAddress(node.host(), node.port());
-            if (address.isUnresolved()) {
-                return Cause.UNKNOWN_HOST;
-            }
-            socket.connect(address, CONNECT_MILLIS);
+        try (Socket socket = connect(node)) {
             return handshake(socket, node);
-        } catch (ConnectException e) {
-            return Cause.REFUSED;
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof UnknownHostException) {
+                return LOOKUPS.isUnanswered(node.host()) ? Cause.NO_LOOKUP : Cause.UNKNOWN_HOST;
+            }
+            return e.getCause() instanceof ConnectException ? Cause.REFUSED : Cause.UNREACHABLE;
         } catch (IOException e) {
             return Cause.UNREACHABLE;
+        }
+    }
+
+    private static Socket connect(HostPort node) {
+        ScheduledExecutorService loop = new ThreadSet().newTimer("probe");
+        try {
+            return new AddressRace<>(
+                            LOOKUPS,
+                            node.host(),
+                            node.port(),
+                            TimeUnit.MILLISECONDS.toNanos(CONNECT_MILLIS),
+                            loop,
+                            address -> BlockingSockets.connect(address, PROBES),
+                            BlockingSockets::close)
+                    .start()
+                    .join();
+        } finally {
+            loop.shutdown();
         }
     }
 

@@ -59,7 +59,7 @@ final class Calls implements AutoCloseable {
         this(
                 config,
                 timeLeft,
-                new Routes(config, KvProtocol.named(config.protocol())::connectionTo),
+                Routes.over(KvProtocol.named(config.protocol()), config),
                 Executors.newSingleThreadScheduledExecutor(daemons("kv-client-timer")),
                 Executors.newCachedThreadPool(daemons("kv-client-retry")));
         // Reports unusable TLS files now, rather than at the first call.

@@ -181,11 +181,15 @@ final class RetryingCall<Q extends Message, A extends Message> {
         if ((onUnknownOutcome == OnUnknownOutcome.FAIL && unknownOutcome != null)
                 || !kind.isRetryable(failure)
                 || !calls.backoff(kind.operation).allowsRetry(attempts)
-                || !calls.followsLeader()
                 || calls.isClosed()) {
             fail(error);
-        } else {
+        } else if (calls.followsLeader()) {
             chooseRoute(route, failure, error);
+        } else if (routes.awaitsLookup(route.endpoint())) {
+            // Nothing was sent, and there is no other node to try.
+            schedule(route, calls.backoff(kind.operation).delayMillis(pauses + 1), error);
+        } else {
+            fail(error);
         }
     }
 

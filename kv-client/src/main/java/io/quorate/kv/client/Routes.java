@@ -1,12 +1,16 @@
 package io.quorate.kv.client;
 
+import io.quorate.api.HostPort;
+import io.quorate.api.support.HostLookups;
 import io.quorate.kv.protocol.KvConnection;
+import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * The nodes that a client knows, and the route to the leader: directly, or through a node that
@@ -46,21 +50,47 @@ final class Routes implements AutoCloseable {
     }
 
     private final KvClientConfig config;
+    private final Optional<HostLookups> lookups;
     private final BiFunction<String, KvSecurity, KvConnection> connector;
     private final ConcurrentHashMap<String, NodeConnection> nodes = new ConcurrentHashMap<>();
     private volatile Route preferred;
     private volatile boolean closed;
 
-    Routes(KvClientConfig config, BiFunction<String, KvSecurity, KvConnection> connector) {
+    Routes(
+            KvClientConfig config,
+            BiFunction<String, KvSecurity, KvConnection> connector,
+            Optional<HostLookups> lookups) {
+        this.lookups = lookups;
         this.config = config;
         this.connector = connector;
         String first = config.endpoints().get(0);
         this.preferred = config.followLeader() ? Route.to(first) : Route.through(first);
     }
 
-    /** Starts to open the connection that the first call will use. */
+    static Routes over(KvProtocol protocol, KvClientConfig config) {
+        return new Routes(config, protocol::connectionTo, protocol.lookups());
+    }
+
+    /**
+     * Starts to open the connection that the first call will use, and to look up all hosts, so that
+     * a call waits for a slow name server only once.
+     */
     void prepare() {
         node(preferred.endpoint()).forCalls(preferred.forwarded()).prepare();
+        lookups.ifPresent(
+                names -> config.endpoints().stream().flatMap(Routes::host).forEach(names::lookUp));
+    }
+
+    /** Whether the endpoint's host has no address yet, and its lookup is in progress. */
+    boolean awaitsLookup(String endpoint) {
+        return lookups.isPresent() && host(endpoint).anyMatch(lookups.get()::isUnanswered);
+    }
+
+    private static Stream<String> host(String endpoint) {
+        return HostPort.findLenient(endpoint)
+                .map(HostPort::host)
+                .filter(HostLookups::isName)
+                .stream();
     }
 
     /** The route of a new call. */

@@ -59,7 +59,6 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     private static final int UNARY_CALLS_AFTER_LARGE_REPLY = 100;
 
     private final EventLoop loop;
-    private final String node;
     private final ClientCall<byte[], byte[]> stream;
 
     private final Callbacks callbacks;
@@ -85,7 +84,6 @@ final class CallStream extends ClientCall.Listener<byte[]> {
             Callbacks callbacks,
             Consumer<StreamedCall<?, ?>> sendUnary) {
         this.loop = loop;
-        this.node = channel.authority();
 
         this.callbacks = callbacks;
 
@@ -289,6 +287,6 @@ final class CallStream extends ClientCall.Listener<byte[]> {
         if (idleCheck != null) {
             idleCheck.cancel(false);
         }
-        calls.close(GrpcErrors.silence(status, true, node));
+        calls.close(GrpcErrors.silence(status, true));
     }
 }

@@ -21,10 +21,12 @@ import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.quorate.api.support.HostLookups;
 import io.quorate.kv.protocol.Callbacks;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
@@ -62,6 +64,7 @@ final class GrpcConnection implements KvConnection {
     private final EventLoop loop;
     private final Callbacks callbacks = new Callbacks();
     private final ManagedChannel channel;
+    private final BooleanSupplier awaitsLookup;
 
     /** The channel, wrapped to attach the headers to each call. */
     private final Channel calls;
@@ -73,21 +76,35 @@ final class GrpcConnection implements KvConnection {
     private boolean holdsLoop = true;
 
     GrpcConnection(String endpoint, KvSecurity security) {
-        this(endpoint, security, EventLoops.acquire());
+        this(endpoint, security, HostLookups.ofClients());
     }
 
-    private GrpcConnection(String endpoint, KvSecurity security, EventLoop loop) {
-        this(connect(endpoint, security, loop), CallHeaders.of(security, endpoint), loop);
+    GrpcConnection(String endpoint, KvSecurity security, HostLookups lookups) {
+        this(endpoint, security, lookups, EventLoops.acquire());
+    }
+
+    private GrpcConnection(
+            String endpoint, KvSecurity security, HostLookups lookups, EventLoop loop) {
+        this(
+                connect(endpoint, security, lookups, loop),
+                CallHeaders.of(security, endpoint),
+                loop,
+                () -> lookups.isUnanswered(KvProtocol.endpoint(endpoint).host()));
     }
 
     /**
      * @param headers the headers of each call
      */
     GrpcConnection(ManagedChannel channel, Metadata headers) {
-        this(channel, headers, EventLoops.acquire());
+        this(channel, headers, EventLoops.acquire(), () -> false);
     }
 
-    private GrpcConnection(ManagedChannel channel, Metadata headers, EventLoop loop) {
+    private GrpcConnection(
+            ManagedChannel channel,
+            Metadata headers,
+            EventLoop loop,
+            BooleanSupplier awaitsLookup) {
+        this.awaitsLookup = awaitsLookup;
         this.loop = loop;
         this.channel = channel;
         this.calls =
@@ -124,7 +141,8 @@ final class GrpcConnection implements KvConnection {
                 .setNameResolverArg(HostResolver.PREPARATION, () -> newest.set(reloading.get()));
     }
 
-    private static ManagedChannel connect(String endpoint, KvSecurity security, EventLoop loop) {
+    private static ManagedChannel connect(
+            String endpoint, KvSecurity security, HostLookups lookups, EventLoop loop) {
         try {
             String target = HostResolver.target(endpoint);
             return security.tls()
@@ -133,6 +151,8 @@ final class GrpcConnection implements KvConnection {
                             () ->
                                     NettyChannelBuilder.forTarget(
                                             target, InsecureChannelCredentials.create()))
+                    .setNameResolverArg(HostResolver.LOOKUPS, lookups)
+                    .defaultLoadBalancingPolicy(RacingBalancer.policy())
                     .eventLoopGroup(loop)
                     .channelType(EventLoops.channelType())
                     // A node that starts on this machine may need the connection's local port.
@@ -227,8 +247,7 @@ final class GrpcConnection implements KvConnection {
 
                     @Override
                     public void onError(Throwable failure) {
-                        result.completeExceptionally(
-                                GrpcErrors.failure(failure, tracer.isSent(), channel.authority()));
+                        result.completeExceptionally(GrpcErrors.failure(failure, tracer.isSent()));
                     }
 
                     @Override
@@ -254,7 +273,7 @@ final class GrpcConnection implements KvConnection {
         return result;
     }
 
-    private static void cancelUnlessSent(
+    private void cancelUnlessSent(
             ClientCall<?, ?> call, BooleanSupplier isSentOrDone, int millisLeft) {
         if (isSentOrDone.getAsBoolean()) {
             return;
@@ -266,7 +285,11 @@ final class GrpcConnection implements KvConnection {
                                     cancelUnlessSent(
                                             call, isSentOrDone, millisLeft - CONNECT_STEP_MILLIS));
         } else {
-            call.cancel("no connection within " + CONNECT_MILLIS_MAX + " ms", null);
+            String what =
+                    awaitsLookup.getAsBoolean()
+                            ? "no answer from the name server"
+                            : "no connection";
+            call.cancel(what + " within " + CONNECT_MILLIS_MAX + " ms", null);
         }
     }
 
@@ -284,7 +307,7 @@ final class GrpcConnection implements KvConnection {
     @Override
     public <Q extends Message, A extends Message> KvStream open(
             KvMethod<Q, A> method, Q request, int replies, KvSink<A> sink) {
-        GrpcStream<Q, A> stream = new GrpcStream<>(replies, sink, channel.authority());
+        GrpcStream<Q, A> stream = new GrpcStream<>(replies, sink);
         try {
             ClientCalls.asyncServerStreamingCall(
                     calls.newCall(GrpcMethods.of(method), CallOptions.DEFAULT), request, stream);
@@ -307,8 +330,8 @@ final class GrpcConnection implements KvConnection {
     }
 
     /**
-     * Skips the channel's own reconnect backoff, which can last minutes. A channel without a
-     * connection also resolves again, and so reloads the files of TLS, before it connects.
+     * Skips the channel's own reconnect backoff. A channel without a connection also resolves
+     * again, and so reloads the files of TLS, before it connects.
      */
     @Override
     public void reconnect() {
@@ -331,7 +354,7 @@ final class GrpcConnection implements KvConnection {
 
     /**
      * Releases the event loop once the channel has terminated. Until then the channel still needs
-     * it, for example for a pending name lookup.
+     * it, for example to close its connection.
      */
     private void releaseLoopOnceTerminated(long closedNanos) {
         if (channel.isTerminated() || System.nanoTime() - closedNanos > CLOSE_TIMEOUT_NANOS) {

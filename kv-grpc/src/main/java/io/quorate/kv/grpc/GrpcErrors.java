@@ -10,7 +10,6 @@ import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.ErrorDetail;
 import java.io.IOException;
-import java.nio.channels.UnresolvedAddressException;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -66,9 +65,8 @@ final class GrpcErrors {
      * Converts the error of a gRPC call at the client.
      *
      * @param sent whether the request may have reached the node
-     * @param node the node's address
      */
-    static KvFailure failure(Throwable failure, boolean sent, String node) {
+    static KvFailure failure(Throwable failure, boolean sent) {
         Optional<ErrorDetail> detail = of(failure);
         if (detail.isPresent()) {
             return KvFailure.answer(detail.get());
@@ -89,23 +87,20 @@ final class GrpcErrors {
                                             + " requests)")
                             .build());
         }
-        return silence(status, sent, node);
+        return silence(status, sent);
     }
 
     /** The failure of a call that ended without an answer. */
-    static KvFailure silence(Status status, boolean sent, String node) {
-        return KvFailure.silence(status.getCode().name(), reason(status, node), sent);
+    static KvFailure silence(Status status, boolean sent) {
+        return KvFailure.silence(status.getCode().name(), reason(status), sent);
     }
 
     /**
      * The reason for a failure. If the connection failed, gRPC's description omits the reason, so
      * it is taken from the cause.
      */
-    private static String reason(Status status, String node) {
+    private static String reason(Status status) {
         @Nullable Throwable cause = status.getCause();
-        if (cause instanceof UnresolvedAddressException) {
-            return "the host of " + node + " is not known";
-        }
         // Netty wraps the failure of a TLS handshake.
         if (cause != null && cause.getCause() instanceof SSLException tls) {
             return "TLS: " + tls.getMessage();

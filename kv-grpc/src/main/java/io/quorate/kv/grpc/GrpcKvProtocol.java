@@ -4,12 +4,14 @@ import io.grpc.NameResolver;
 import io.grpc.netty.GrpcSslContexts;
 import io.quorate.api.library.Library;
 import io.quorate.api.library.LibraryCheck;
+import io.quorate.api.support.HostLookups;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.v1.StatusRequest;
+import java.util.Optional;
 
 /**
  * The client protocol {@code grpc}: the gRPC services {@code quorate.kv.v1.KvService}, {@code
@@ -17,7 +19,20 @@ import io.quorate.kv.v1.StatusRequest;
  */
 public final class GrpcKvProtocol implements KvProtocol {
 
-    public GrpcKvProtocol() {}
+    private final HostLookups lookups;
+
+    public GrpcKvProtocol() {
+        this(HostLookups.ofClients());
+    }
+
+    /**
+     * With other lookups than those that all clients share. Internal.
+     *
+     * @hidden
+     */
+    public GrpcKvProtocol(HostLookups lookups) {
+        this.lookups = lookups;
+    }
 
     @Override
     public String name() {
@@ -42,7 +57,7 @@ public final class GrpcKvProtocol implements KvProtocol {
     @Override
     public KvConnection connect(String endpoint, KvSecurity security) {
         checkLibraries(security);
-        return new GrpcConnection(endpoint, security);
+        return new GrpcConnection(endpoint, security, lookups);
     }
 
     private static void checkLibraries(KvSecurity security) {
@@ -57,6 +72,16 @@ public final class GrpcKvProtocol implements KvProtocol {
                     .needs(Library.NETTY_FOR_TLS, () -> GrpcSslContexts.forClient())
                     .enforce();
         }
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
+    public Optional<HostLookups> lookups() {
+        return Optional.of(lookups);
     }
 
     @Override

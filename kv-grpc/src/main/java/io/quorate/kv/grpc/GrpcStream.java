@@ -13,16 +13,11 @@ final class GrpcStream<Q extends Message, A extends Message>
 
     private final int replies;
     private final KvSink<A> sink;
-    private final String node;
     private volatile @Nullable ClientCallStreamObserver<Q> call;
 
-    /**
-     * @param node the node's address
-     */
-    GrpcStream(int replies, KvSink<A> sink, String node) {
+    GrpcStream(int replies, KvSink<A> sink) {
         this.replies = replies;
         this.sink = sink;
-        this.node = node;
     }
 
     @Override
@@ -38,7 +33,7 @@ final class GrpcStream<Q extends Message, A extends Message>
 
     @Override
     public void onError(Throwable failure) {
-        sink.fail(GrpcErrors.failure(failure, true, node));
+        sink.fail(GrpcErrors.failure(failure, true));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorate.kv.grpc;
 
+import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
@@ -7,13 +8,13 @@ import io.grpc.NameResolverRegistry;
 import io.grpc.ProxiedSocketAddress;
 import io.grpc.StatusOr;
 import io.quorate.api.HostPort;
+import io.quorate.api.support.HostLookups;
 import io.quorate.kv.protocol.KvProtocol;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,9 +22,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the host of an endpoint. Unlike gRPC's DNS resolver, it accepts every name that the
- * machine can resolve, such as {@code my_db}. For an unknown name it logs no stack trace; the
- * connection attempt simply fails.
+ * Hands an endpoint to the {@link RacingBalancer}, which looks up its host, or else the proxy to
+ * use for it. Unlike gRPC's DNS resolver, it accepts every name, such as {@code my_db}.
  */
 final class HostResolver extends NameResolver {
 
@@ -31,6 +31,9 @@ final class HostResolver extends NameResolver {
      * Work that may block, and that runs before each resolution, which follows a lost connection.
      */
     static final Args.Key<Runnable> PREPARATION = Args.Key.create("preparation");
+
+    /** The lookups for the balancer. */
+    static final Args.Key<HostLookups> LOOKUPS = Args.Key.create("lookups");
 
     private static final String SCHEME = "quorate-node";
 
@@ -97,18 +100,23 @@ final class HostResolver extends NameResolver {
             threads.execute(
                     () -> {
                         Optional.ofNullable(args.getArg(PREPARATION)).ifPresent(Runnable::run);
-                        List<EquivalentAddressGroup> found = addresses();
+                        SocketAddress found = address();
                         args.getSynchronizationContext().execute(() -> publish(found));
                     });
         }
     }
 
-    private void publish(List<EquivalentAddressGroup> found) {
+    private void publish(SocketAddress found) {
         resolving = false;
         if (listener != null) {
             listener.onResult2(
                     ResolutionResult.newBuilder()
-                            .setAddressesOrError(StatusOr.fromValue(found))
+                            .setAddressesOrError(
+                                    StatusOr.fromValue(List.of(new EquivalentAddressGroup(found))))
+                            .setAttributes(
+                                    Attributes.newBuilder()
+                                            .set(RacingBalancer.LOOKUPS, args.getArg(LOOKUPS))
+                                            .build())
                             .build());
         }
     }
@@ -118,25 +126,18 @@ final class HostResolver extends NameResolver {
         listener = null;
     }
 
-    private List<EquivalentAddressGroup> addresses() {
+    private SocketAddress address() {
         InetSocketAddress unresolved = InetSocketAddress.createUnresolved(node.host(), node.port());
-        List<EquivalentAddressGroup> addresses = new ArrayList<>();
+
         try {
             // The proxy detector logs a warning for a name that is not a valid URI host, so skip
             // the detector for such a name.
             boolean isForProxies = getServiceAuthority().equals(node.toString());
             @Nullable ProxiedSocketAddress proxied =
                     isForProxies ? args.getProxyDetector().proxyFor(unresolved) : null;
-            if (proxied != null) {
-                return List.of(new EquivalentAddressGroup(proxied));
-            }
-            for (InetAddress address : InetAddress.getAllByName(node.host())) {
-                addresses.add(
-                        new EquivalentAddressGroup(new InetSocketAddress(address, node.port())));
-            }
-            return addresses;
+            return proxied == null ? unresolved : proxied;
         } catch (IOException e) {
-            return List.of(new EquivalentAddressGroup(unresolved));
+            return unresolved;
         }
     }
 

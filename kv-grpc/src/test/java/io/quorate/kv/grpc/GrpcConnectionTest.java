@@ -286,7 +286,7 @@ class GrpcConnectionTest {
         try {
             for (String host : List.of("db3.invalid", "my_db.invalid")) {
                 KvFailure failure = failureAt(host + ":50051");
-                assertThat(failure).hasMessageContaining("the host of " + host);
+                assertThat(failure).hasMessageContaining("the host '" + host + "' is not known");
                 assertThat(failure.detail().getOutcomeUnknown()).isFalse();
             }
             assertThat(logged).extracting(LogRecord::getMessage).isEmpty();

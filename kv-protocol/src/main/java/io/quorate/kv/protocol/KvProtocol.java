@@ -2,8 +2,10 @@ package io.quorate.kv.protocol;
 
 import io.quorate.api.HostPort;
 import io.quorate.api.Providers;
+import io.quorate.api.support.HostLookups;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +52,15 @@ public interface KvProtocol extends KvFrontEndProvider {
             return new NoConnection(
                     String.valueOf(e.getMessage()), () -> connect(endpoint, security));
         }
+    }
+
+    /**
+     * The lookups that its connections use, if they use Quorate's. Internal.
+     *
+     * @hidden
+     */
+    default Optional<HostLookups> lookups() {
+        return Optional.empty();
     }
 
     /** Creates a connection without TLS and without a token. */

@@ -3,6 +3,7 @@ package io.quorate.kv.thrift;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.quorate.api.support.HostLookups;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -10,17 +11,21 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads that the connections of one client share: an event loop, and a pool for blocking name
- * lookups. They stop when the last connection closes.
+ * The threads that the connections of one client share: an event loop, and a pool that reads the
+ * files of TLS. They stop when the last connection closes.
  */
 final class ClientThreads {
 
     /** The threads, for as long as at least one connection is open. */
-    static final class Running {
+    final class Running {
         private final EventLoopGroup group = EventLoops.create("kv-client-thrift", 1);
         private final ExecutorService pool =
                 Executors.newCachedThreadPool(
-                        new DefaultThreadFactory("kv-client-thrift-resolver", true));
+                        new DefaultThreadFactory("kv-client-thrift-tls", true));
+
+        HostLookups lookups() {
+            return lookups;
+        }
 
         EventLoop loop() {
             return group.next();
@@ -40,8 +45,13 @@ final class ClientThreads {
         }
     }
 
+    private final HostLookups lookups;
     private @Nullable Running running;
     private int users;
+
+    ClientThreads(HostLookups lookups) {
+        this.lookups = lookups;
+    }
 
     /** Returns the threads for a new connection, and starts them if necessary. */
     synchronized Running acquire() {

@@ -2,12 +2,14 @@ package io.quorate.kv.thrift;
 
 import io.quorate.api.library.Library;
 import io.quorate.api.library.LibraryCheck;
+import io.quorate.api.support.HostLookups;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.v1.StatusRequest;
+import java.util.Optional;
 import org.apache.thrift.TConfiguration;
 
 /**
@@ -16,9 +18,22 @@ import org.apache.thrift.TConfiguration;
  */
 public final class ThriftKvProtocol implements KvProtocol {
 
-    private final ClientThreads threads = new ClientThreads();
+    private final HostLookups lookups;
+    private final ClientThreads threads;
 
-    public ThriftKvProtocol() {}
+    public ThriftKvProtocol() {
+        this(HostLookups.ofClients());
+    }
+
+    /**
+     * With other lookups than those that all clients share. Internal.
+     *
+     * @hidden
+     */
+    public ThriftKvProtocol(HostLookups lookups) {
+        this.lookups = lookups;
+        this.threads = new ClientThreads(lookups);
+    }
 
     @Override
     public String name() {
@@ -47,6 +62,16 @@ public final class ThriftKvProtocol implements KvProtocol {
                 .needs(Library.THRIFT, () -> TConfiguration.class)
                 .enforce();
         return new ThriftConnection(endpoint, security, threads);
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
+    public Optional<HostLookups> lookups() {
+        return Optional.of(lookups);
     }
 
     @Override

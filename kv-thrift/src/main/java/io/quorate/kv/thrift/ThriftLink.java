@@ -5,17 +5,18 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.quorate.api.HostPort;
+import io.quorate.api.support.AddressRace;
+import io.quorate.api.support.HostLookups;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.Callbacks;
 import io.quorate.kv.protocol.KvFailure;
@@ -23,17 +24,13 @@ import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.PendingCalls;
 import io.quorate.kv.v1.PingRequest;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TMessage;
@@ -108,7 +105,7 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
             ClientThreads.Running threads) {
 
         ThriftLink link = new ThriftLink(node, tls, token, namespace, threads);
-        threads.run(link::resolve);
+        threads.run(() -> link.prepareTls(threads.lookups()));
         return link;
     }
 
@@ -121,61 +118,85 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
         return closeFuture.isDone();
     }
 
-    /** An address of the node, and the engine for a connection to it, which may have read files. */
-    private record Target(InetAddress address, @Nullable SSLEngine engine) {}
-
-    private void resolve() {
+    /** Creating an engine may read files, which the event loop must not. */
+    private void prepareTls(HostLookups lookups) {
         try {
-            List<Target> found =
-                    Stream.of(InetAddress.getAllByName(node.host()))
-                            .map(address -> new Target(address, tls == null ? null : tls.get()))
-                            .toList();
-            execute(() -> connect(found, 0));
-        } catch (UnknownHostException e) {
-            execute(() -> closeWith("the host '" + node.host() + "' is not known"));
+            SSLEngine engine = tls == null ? null : tls.get();
+            execute(() -> connect(lookups, engine));
         } catch (RuntimeException e) {
             execute(() -> closeWith(String.valueOf(e.getMessage())));
         }
     }
 
-    /** Tries the addresses in order, until one accepts the connection. */
-    private void connect(List<Target> addresses, int next) {
+    private void connect(HostLookups lookups, @Nullable SSLEngine engine) {
         if (isClosed()) {
             return;
         }
+        long timeout = TimeUnit.MILLISECONDS.toNanos(CONNECT_MILLIS_MAX);
+        CompletableFuture<Channel> race =
+                new AddressRace<>(
+                                lookups,
+                                node.host(),
+                                node.port(),
+                                timeout,
+                                loop,
+                                this::attempt,
+                                Channel::close)
+                        .start();
+        closeFuture.thenRun(() -> race.cancel(false));
+        race.whenComplete(
+                (socket, failure) ->
+                        execute(
+                                () -> {
+                                    if (failure == null) {
+                                        onConnected(socket, engine);
+                                    } else {
+                                        closeWith(String.valueOf(failure.getMessage()));
+                                    }
+                                }));
+    }
+
+    private CompletableFuture<Channel> attempt(InetSocketAddress address) {
         ChannelFuture attempt =
                 new Bootstrap()
                         .group(loop)
                         .channel(NioSocketChannel.class)
                         .option(ChannelOption.TCP_NODELAY, true)
                         .option(ChannelOption.SO_KEEPALIVE, true)
-                        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
-                        .handler(
-                                new ChannelInitializer<SocketChannel>() {
-                                    @Override
-                                    protected void initChannel(SocketChannel socket) {
-                                        prepare(socket, addresses.get(next).engine());
-                                    }
-                                })
-                        .connect(new InetSocketAddress(addresses.get(next).address(), node.port()));
-        channel = attempt.channel();
+                        // Only the winner gets handlers, and must not miss any bytes.
+                        .option(ChannelOption.AUTO_READ, false)
+                        .handler(new ChannelInboundHandlerAdapter())
+                        .connect(address);
+        CompletableFuture<Channel> connected = new CompletableFuture<>();
         attempt.addListener(
-                // Switch to the event loop: if no socket can be created, Netty calls this listener
-                // on another thread.
-                done -> execute(() -> onConnectResult(attempt, addresses, next)));
+                done -> {
+                    if (done.isSuccess()) {
+                        connected.complete(attempt.channel());
+                    } else {
+                        connected.completeExceptionally(done.cause());
+                    }
+                });
+        connected.whenComplete(
+                (socket, failure) -> {
+                    if (failure != null && attempt.channel().isRegistered()) {
+                        attempt.channel().close();
+                    }
+                });
+        return connected;
     }
 
-    private void onConnectResult(ChannelFuture attempt, List<Target> addresses, int last) {
-        if (attempt.isSuccess()) {
-            secure();
-        } else if (last + 1 < addresses.size()) {
-            connect(addresses, last + 1);
-        } else {
-            closeWith(String.valueOf(attempt.cause().getMessage()));
+    private void onConnected(Channel socket, @Nullable SSLEngine engine) {
+        if (isClosed()) {
+            socket.close();
+            return;
         }
+        channel = socket;
+        prepare(socket, engine);
+        socket.config().setAutoRead(true);
+        secure();
     }
 
-    private void prepare(SocketChannel socket, @Nullable SSLEngine engine) {
+    private static void prepare(Channel socket, @Nullable SSLEngine engine) {
         if (engine != null) {
             socket.pipeline().addLast(new SslHandler(engine));
         }

@@ -5,6 +5,7 @@ import io.quorate.kv.fake.ManualLoop;
 import io.quorate.kv.protocol.Backoff;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -27,7 +28,10 @@ final class FakeCluster {
                 new Calls(
                         CONFIG,
                         CONFIG::timeout,
-                        new Routes(CONFIG, (endpoint, security) -> connect.get().listedIn(opened)),
+                        new Routes(
+                                CONFIG,
+                                (endpoint, security) -> connect.get().listedIn(opened),
+                                Optional.empty()),
                         timer,
                         workers);
     }
