@@ -103,7 +103,7 @@ final class ProxiedConnection {
             OutputStream out = to.getOutputStream();
             Chunk chunk = queue.take();
             while (chunk.size > 0) {
-                shaper.awaitDue(chunk.readNanos);
+                shaper.awaitDue(chunk.size, chunk.readNanos);
                 out.write(chunk.bytes, 0, chunk.size);
                 shaper.pass(chunk.size);
                 chunk = queue.take();

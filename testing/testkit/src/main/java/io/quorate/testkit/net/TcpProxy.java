@@ -45,11 +45,11 @@ public final class TcpProxy implements AutoCloseable {
     private boolean closed;
     private long accepted;
 
-    private TcpProxy(InetSocketAddress target) throws IOException {
+    private TcpProxy(InetSocketAddress own, InetSocketAddress target) throws IOException {
         this.target = target;
         this.server = new ServerSocket();
         server.setReceiveBufferSize(BUFFER_BYTES);
-        server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        server.bind(own);
         this.acceptor = new Thread(this::accept, "proxy-" + server.getLocalPort());
         acceptor.setDaemon(true);
     }
@@ -60,10 +60,21 @@ public final class TcpProxy implements AutoCloseable {
      * @param address {@code host:port}
      */
     public static TcpProxy to(String address) {
+        return start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), address);
+    }
+
+    /** Like {@link #to}, but listens at {@code own}, such as {@code 127.0.0.2:7001}. */
+    public static TcpProxy between(String own, String address) {
+        HostPort listen = HostPort.parse(own);
+        return start(new InetSocketAddress(listen.host(), listen.port()), address);
+    }
+
+    private static TcpProxy start(InetSocketAddress own, String address) {
         HostPort server = KvProtocol.endpoint(address);
         try {
             TcpProxy proxy =
                     new TcpProxy(
+                            own,
                             new InetSocketAddress(
                                     InetAddress.getByName(server.host()), server.port()));
             proxy.acceptor.start();
@@ -75,7 +86,10 @@ public final class TcpProxy implements AutoCloseable {
 
     /** The address to connect to instead of the target, {@code host:port}. */
     public String address() {
-        return "localhost:" + server.getLocalPort();
+        InetAddress own = server.getInetAddress();
+        String host =
+                own.equals(InetAddress.getLoopbackAddress()) ? "localhost" : own.getHostAddress();
+        return new HostPort(host, server.getLocalPort()).toString();
     }
 
     /** Holds back all bytes in this direction. */
@@ -87,6 +101,33 @@ public final class TcpProxy implements AutoCloseable {
     public void cut() {
         cut(Direction.TO_TARGET);
         cut(Direction.FROM_TARGET);
+    }
+
+    /**
+     * Loses packets of more than {@code bytes} in both directions, like a link with a wrong MTU. A
+     * connection works until more than that arrives at once, and then holds back those bytes and
+     * all later ones. Other connections, and new ones, go on.
+     */
+    public void losePacketsOver(int bytes) {
+        toTarget.limitPackets(bytes);
+        fromTarget.limitPackets(bytes);
+    }
+
+    /**
+     * Behaves like a host that is gone for good: connections stay open and silent, and the port is
+     * freed.
+     */
+    public void vanish() {
+        cut();
+        stopListening();
+    }
+
+    private void stopListening() {
+        try {
+            server.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot close the proxy", e);
+        }
     }
 
     /** Delays all bytes in this direction by {@code delay}. */
@@ -111,7 +152,7 @@ public final class TcpProxy implements AutoCloseable {
         refusing = true;
     }
 
-    /** Undoes cuts, delays, throttles and refusals. */
+    /** Undoes cuts, delays, throttles, losses and refusals. */
     public void heal() {
         synchronized (this) {
             refusing = false;
@@ -198,11 +239,7 @@ public final class TcpProxy implements AutoCloseable {
         synchronized (this) {
             closed = true;
         }
-        try {
-            server.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot close the proxy", e);
-        }
+        stopListening();
         Set<ProxiedConnection> last = relays();
         last.forEach(ProxiedConnection::reset);
         try {

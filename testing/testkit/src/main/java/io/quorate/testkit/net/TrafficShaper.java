@@ -9,6 +9,9 @@ final class TrafficShaper {
     /** The speed limit; 0 for none. */
     private long bytesPerSecond;
 
+    /** The size of the largest chunk that passes. */
+    private int packetBytesMax = Integer.MAX_VALUE;
+
     private long passed;
 
     synchronized void cut(boolean on) {
@@ -29,7 +32,13 @@ final class TrafficShaper {
         bytesPerSecond = bytes;
     }
 
+    synchronized void limitPackets(int bytes) {
+        packetBytesMax = bytes;
+        notifyAll();
+    }
+
     synchronized void heal() {
+        packetBytesMax = Integer.MAX_VALUE;
         cut = false;
         delayNanos = 0;
         bytesPerSecond = 0;
@@ -48,13 +57,14 @@ final class TrafficShaper {
     }
 
     /** Waits until bytes that were read at {@code readNanos} may be passed on. */
-    synchronized void awaitDue(long readNanos) throws InterruptedException {
+    synchronized void awaitDue(int bytes, long readNanos) throws InterruptedException {
         while (true) {
             long millis = (readNanos + delayNanos - System.nanoTime()) / 1_000_000;
-            if (!cut && millis <= 0) {
+            boolean isHeld = cut || bytes > packetBytesMax;
+            if (!isHeld && millis <= 0) {
                 return;
             }
-            wait(cut ? 0 : millis);
+            wait(isHeld ? 0 : millis);
         }
     }
 

@@ -7,6 +7,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Handshake;
 import io.quorate.api.Member;
+import io.quorate.api.NameService;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Settings;
@@ -62,11 +63,18 @@ public final class TransportRig implements AutoCloseable {
             Map.copyOf(with(QUICK, "keepalive_timeout", "60s", "connect_timeout", "20s"));
 
     private final TransportProvider provider;
+    private final NameService names;
     private final List<Transport> open = new ArrayList<>();
 
     /** Creates a rig without transports. It creates them with {@code provider} on request. */
     public TransportRig(TransportProvider provider) {
+        this(provider, NameService.SYSTEM);
+    }
+
+    /** Creates a rig whose transports look up their peers in {@code names}. */
+    public TransportRig(TransportProvider provider, NameService names) {
         this.provider = provider;
+        this.names = names;
     }
 
     /** Collects the envelopes that arrive. */
@@ -116,7 +124,8 @@ public final class TransportRig implements AutoCloseable {
                                 address,
                                 peers,
                                 LIMITS,
-                                Settings.of(provider, settings)));
+                                Settings.of(provider, settings),
+                                names));
         open.add(transport);
         return transport;
     }
