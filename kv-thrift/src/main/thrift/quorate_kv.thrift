@@ -306,13 +306,24 @@ struct PingReply {
 }
 
 struct StatusRequest {
-  // Whether to compute a digest of the whole state.
+  // Whether to compute a digest of the whole state. Requests that overlap share the work.
   1: bool digest
   // Also requests the node's recent history after this time, in milliseconds since the Unix epoch.
   2: optional i64 past_after_millis
   // With digest: a position at which to take it. A node that has passed it, or does not reach it
   // within 3 s, takes the digest of its present state.
   3: i64 digest_position
+}
+
+struct RunningOperation {
+  // snapshot, digest or backup.
+  1: string kind
+  // What the node does, for people, such as "saves its state".
+  2: string step
+  // What that step has written or hashed so far.
+  3: i64 bytes
+  // Changes whenever the operation advances, or the work that it waits for.
+  4: i64 ticks
 }
 
 struct MemberDigest {
@@ -564,6 +575,8 @@ struct StatusReply {
   // Whether the digest is of the requested position. It is then the SHA-256 of the state as a
   // snapshot, and compares only with others of that kind.
   160: bool digest_of_snapshot
+  // The snapshot, digest and backups on which the replica works. Nodes up to 0.5.0 list none.
+  180: list<RunningOperation> operations
 }
 
 struct SetFaultRequest {

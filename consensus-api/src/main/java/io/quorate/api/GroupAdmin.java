@@ -2,6 +2,7 @@ package io.quorate.api;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -20,6 +21,14 @@ public interface GroupAdmin {
 
     /** How long {@link #add}, {@link #promote} and {@link #replace} wait for a node to catch up. */
     Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(10);
+
+    /**
+     * How long {@link #snapshot}, {@link #digest} and {@link #backup} wait for work that makes no
+     * {@linkplain #progress progress}. Nothing else limits their time. A snapshot or a backup then
+     * fails with {@link ConsensusError.Timeout}, whose cause names the node and the step. A digest
+     * leaves that member out.
+     */
+    Duration STANDSTILL_TIMEOUT = Duration.ofMinutes(5);
 
     /** The members, as the leader has them. */
     CompletionStage<Membership> members();
@@ -60,14 +69,19 @@ public interface GroupAdmin {
     /** Lets the given voter lead. */
     CompletionStage<Void> transferLeadership(NodeId target);
 
-    /** Makes this replica take a snapshot, and completes with its position. */
+    /**
+     * Makes this replica take a snapshot with all that it has applied, and completes with its
+     * position. A call joins the snapshot that is being taken. If that one is too old, all such
+     * calls share one more.
+     */
     CompletionStage<Long> snapshot();
 
     /**
      * Compares the states of all members now, at one position, also while commands are applied.
      * Replicas do the same by themselves from time to time, with the same effects: a difference
      * becomes a {@link Concern} at each, and one that has {@linkplain
-     * StateComparison.Verdict#DIVERGED diverged} stops. It needs no leader.
+     * StateComparison.Verdict#DIVERGED diverged} stops. It needs no leader. A call joins a running
+     * comparison, as in {@link #snapshot}.
      */
     CompletionStage<StateComparison> digest();
 
@@ -75,6 +89,10 @@ public interface GroupAdmin {
      * Saves the group's state in a new file, and completes with its position. It has every command
      * that was acknowledged before this call, with the idempotency keys and the timers. The file
      * appears when it is complete. This replica takes a snapshot for it, and the group goes on.
+     *
+     * <p>A call for a file that is being saved joins that backup, and fails with {@link
+     * ConsensusError.Invalid} if the file lacks a command that was acknowledged before the call. A
+     * caller who gives up does not stop the backup.
      *
      * <p>{@code quorate cluster restore}, or {@code Backups} in {@code consensus-runtime}, begins a
      * new group with it.
@@ -86,6 +104,9 @@ public interface GroupAdmin {
      * lack acknowledged commands.
      */
     CompletionStage<Long> backupLocal(Path file);
+
+    /** The snapshot, the digest and the backups on which this replica works at present. */
+    List<OperationProgress> progress();
 
     /** Empty unless the replica has {@linkplain ReplicaBuilder#backups scheduled backups}. */
     Optional<BackupStatus> backupStatus();

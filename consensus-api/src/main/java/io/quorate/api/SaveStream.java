@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import io.quorate.api.support.Progress;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -21,7 +22,8 @@ final class SaveStream extends OutputStream {
 
     static void save(BackgroundSave.View state, OutputStream target) throws IOException {
         SaveStream stream = new SaveStream(target);
-        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream));
+        DataOutputStream out =
+                new DataOutputStream(Progress.counted(new BufferedOutputStream(stream)));
         state.save(out);
         out.flush();
         if (stream.failure != null) {

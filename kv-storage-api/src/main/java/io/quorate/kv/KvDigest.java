@@ -1,6 +1,7 @@
 package io.quorate.kv;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.support.Progress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -50,5 +51,6 @@ public final class KvDigest {
         sha256.update(header);
         sha256.update(first.asByteBuffer());
         sha256.update(second.asByteBuffer());
+        Progress.add((long) first.size() + second.size());
     }
 }

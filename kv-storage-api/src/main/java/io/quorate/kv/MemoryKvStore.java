@@ -177,7 +177,8 @@ final class MemoryKvStore implements KvStore {
 
     @Override
     public StateDigest digest() {
-        return reading(() -> KvDigest.of(new Contents(position, families)));
+        // Writes, and the reads behind them, wait only for the copy.
+        return KvDigest.of(copy());
     }
 
     @Override

@@ -14,6 +14,8 @@ import io.quorate.admin.wire.Recipient;
 import io.quorate.kv.v1.ErrorDetail;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -57,6 +59,17 @@ record PortCall(Caller caller, Metadata headers) {
                                 Duration.ofNanos(
                                         deadline.timeRemaining(TimeUnit.NANOSECONDS) / 5 * 4))
                 .orElse(TIME_MAX);
+    }
+
+    /**
+     * Cancels a reply when the caller of the running call goes, since its deadline may be far away.
+     */
+    <A> CompletionStage<A> whileWaiting(CompletionStage<A> reply) {
+        CompletableFuture<A> result = reply.toCompletableFuture();
+        Context.current().addListener(gone -> result.cancel(false), Runnable::run);
+        // Nobody is left to hear of the cancellation.
+        return result.exceptionallyCompose(
+                failure -> result.isCancelled() ? new CompletableFuture<>() : result);
     }
 
     /** The status with which a call ends after a failure. */

@@ -121,7 +121,8 @@ final class PortMethods extends HandlerRegistry {
         Optional<CallFailure> refusal = adminRefusal(call, "a digest");
         return refusal.isPresent()
                 ? CompletableFuture.failedStage(refusal.get())
-                : service.get().status(call.recipient(), request, call.patience());
+                : call.whileWaiting(
+                        service.get().status(call.recipient(), request, call.patience()));
     }
 
     private void addAdminMethods() {
@@ -154,7 +155,9 @@ final class PortMethods extends HandlerRegistry {
                 ADMIN + "TakeSnapshot",
                 TakeSnapshotRequest.getDefaultInstance(),
                 TakeSnapshotReply.getDefaultInstance(),
-                (call, request) -> service.get().takeSnapshot(call.recipient(), call.patience()));
+                (call, request) ->
+                        call.whileWaiting(
+                                service.get().takeSnapshot(call.recipient(), call.patience())));
         String backup = ADMIN + "Backup";
         add(
                 descriptor(

@@ -181,8 +181,7 @@ public final class AdminAnswers {
     }
 
     public CompletionStage<TakeSnapshotReply> takeSnapshot() {
-        return group.admin()
-                .snapshot()
+        return group.snapshot()
                 .thenApply(
                         position ->
                                 TakeSnapshotReply.newBuilder()

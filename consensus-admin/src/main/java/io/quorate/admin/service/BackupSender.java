@@ -4,6 +4,7 @@ import io.quorate.admin.v1.BackupEnd;
 import io.quorate.admin.v1.BackupHeader;
 import io.quorate.admin.v1.BackupPart;
 import io.quorate.admin.v1.BackupRequest;
+import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.BackupSource;
 import io.quorate.runtime.backup.BackupTaker;
 import java.io.IOException;
@@ -27,24 +28,27 @@ public record BackupSender(BackupTaker taker, BackupRequest request)
 
     @Override
     public void sendTo(OutgoingStream<BackupPart> stream) throws IOException, InterruptedException {
-        try (BackupSource source = taker.take(request.getLocal())) {
-            stream.send(
-                    BackupPart.newBuilder()
-                            .setHeader(BackupHeader.parseFrom(source.info().encode()))
-                            .build());
-            OutputStream out =
-                    stream.chunks(chunk -> BackupPart.newBuilder().setState(chunk).build());
-            source.state().writeTo(out);
-            out.flush();
-            stream.send(
-                    BackupPart.newBuilder()
-                            .setEnd(BackupEnd.newBuilder().setCrc32C(source.crc32c()))
-                            .build());
-            LOG.info(
-                    "node {} has sent a backup of position {}, {} bytes",
-                    source.info().node(),
-                    source.info().position(),
-                    source.info().size());
-        }
+        BackupInfo sent =
+                taker.take(request.getLocal(), stream::isCancelled, source -> send(source, stream));
+        LOG.info(
+                "node {} has sent a backup of position {}, {} bytes",
+                sent.node(),
+                sent.position(),
+                sent.size());
+    }
+
+    private static void send(BackupSource source, OutgoingStream<BackupPart> stream)
+            throws IOException {
+        stream.send(
+                BackupPart.newBuilder()
+                        .setHeader(BackupHeader.parseFrom(source.info().encode()))
+                        .build());
+        OutputStream out = stream.chunks(chunk -> BackupPart.newBuilder().setState(chunk).build());
+        source.state().writeTo(out);
+        out.flush();
+        stream.send(
+                BackupPart.newBuilder()
+                        .setEnd(BackupEnd.newBuilder().setCrc32C(source.crc32c()))
+                        .build());
     }
 }

@@ -62,7 +62,10 @@ record MemberRelay<Q extends Message, A extends Message>(
                         .array());
     }
 
-    /** Calls a member, which may be this replica. Fails with a {@link CallFailure}. */
+    /**
+     * Calls a member, which may be this replica. Fails with a {@link CallFailure}. Cancelling the
+     * result ends the call.
+     */
     CompletionStage<A> call(Group group, NodeId member, Q request, Duration timeout) {
         if (!member.equals(group.context().self())
                 && !group.engine().status().membership().contains(member)) {
@@ -71,16 +74,21 @@ record MemberRelay<Q extends Message, A extends Message>(
         }
         boolean isDown =
                 brokenLink(group, member).isPresent() && timeout.compareTo(RECONNECT_TIMEOUT) > 0;
-        return group.calls()
-                .call(
-                        member,
-                        topic,
-                        Bytes.copyOf(request.toByteArray()),
-                        isDown ? RECONNECT_TIMEOUT : timeout)
-                .exceptionallyCompose(
-                        failure ->
-                                CompletableFuture.failedStage(unanswered(group, member, failure)))
-                .thenApply(answer -> decode(answer.toByteArray()));
+        CompletableFuture<Bytes> call =
+                group.calls()
+                        .call(
+                                member,
+                                topic,
+                                Bytes.copyOf(request.toByteArray()),
+                                isDown ? RECONNECT_TIMEOUT : timeout);
+        CompletableFuture<A> reply =
+                call.exceptionallyCompose(
+                                failure ->
+                                        CompletableFuture.failedStage(
+                                                unanswered(group, member, failure)))
+                        .thenApply(answer -> decode(answer.toByteArray()));
+        reply.whenComplete((value, failure) -> call.cancel(false));
+        return reply;
     }
 
     private A decode(byte[] answer) {
@@ -115,8 +123,7 @@ record MemberRelay<Q extends Message, A extends Message>(
                                                 + link.problem()
                                                         .map(problem -> ": " + problem)
                                                         .orElse(""))
-                        .orElse(
-                                "it hangs, or has not joined the group; a large state may need a longer --timeout");
+                        .orElse("it hangs, or has not joined the group");
         return new CallFailure(
                 ErrorCode.UNAVAILABLE,
                 "node %s does not answer node %s: %s"

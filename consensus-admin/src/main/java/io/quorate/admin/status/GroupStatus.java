@@ -75,6 +75,7 @@ public final class GroupStatus {
         replica.admin()
                 .backupStatus()
                 .ifPresent(backup -> BackupReport.addTo(status, backup, Instant.now()));
+        replica.admin().progress().forEach(each -> StatusNotes.operation(status, each));
         node.accept(status);
         StatusNotes.explainConcerns(status);
         if (request.hasPastAfterMillis()) {

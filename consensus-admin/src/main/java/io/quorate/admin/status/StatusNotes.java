@@ -1,7 +1,9 @@
 package io.quorate.admin.status;
 
 import io.quorate.api.Concern;
+import io.quorate.api.OperationProgress;
 import io.quorate.kv.v1.StatusReply;
+import java.util.Locale;
 
 /** Adds the texts for people to a status: its concerns, and the clauses of its explanation. */
 public final class StatusNotes {
@@ -27,5 +29,14 @@ public final class StatusNotes {
             io.quorate.kv.health.Concern.allOf(status.build())
                     .forEach(each -> explain(status, each.text()));
         }
+    }
+
+    /** Adds an operation that is running. */
+    public static void operation(StatusReply.Builder status, OperationProgress progress) {
+        status.addOperationsBuilder()
+                .setKind(progress.kind().name().toLowerCase(Locale.ROOT))
+                .setStep(progress.step())
+                .setBytes(progress.bytes())
+                .setTicks(progress.ticks());
     }
 }

@@ -1,12 +1,14 @@
 package io.quorate.runtime.backup;
 
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.support.Progress;
 import io.quorate.runtime.storage.SpareSpace;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -21,11 +23,13 @@ import java.util.zip.CheckedOutputStream;
  * Internal: a backup that is ready to be sent or saved.
  *
  * @param crc32c the checksum of the state
- * @param state writes the state, once
+ * @param state writes the state: once, unless it is a {@link #copy}
  * @param resource is closed with this
  */
 public record BackupSource(BackupInfo info, int crc32c, Content state, Closeable resource)
         implements AutoCloseable {
+
+    private static final int CHUNK_BYTES = 1 << 16;
 
     /** Writes a state, and returns its position. */
     public interface Content {
@@ -33,7 +37,7 @@ public record BackupSource(BackupInfo info, int crc32c, Content state, Closeable
 
         static Content of(StateSnapshot state) {
             return out -> {
-                state.writeTo(out);
+                state.writeTo(Progress.counted(out));
                 return state.position();
             };
         }
@@ -61,13 +65,25 @@ public record BackupSource(BackupInfo info, int crc32c, Content state, Closeable
                                     space.limit(Channels.newOutputStream(file)), crc));
             long position = state.writeTo(out);
             out.flush();
-            return ofStream(
+            return new BackupSource(
                     BackupInfo.of(origin, engine, position, file.size()),
                     (int) crc.getValue(),
-                    Channels.newInputStream(file.position(0)));
+                    target -> {
+                        read(file, Progress.counted(target));
+                        return position;
+                    },
+                    file);
         } catch (IOException | RuntimeException e) {
             file.close();
             throw e;
+        }
+    }
+
+    /** Reads at explicit offsets, so that several threads can do so at once. */
+    private static void read(FileChannel file, OutputStream out) throws IOException {
+        ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
+        for (long offset = 0; file.read(chunk.clear(), offset) >= 0; offset += chunk.position()) {
+            out.write(chunk.array(), 0, chunk.position());
         }
     }
 
@@ -94,7 +110,7 @@ public record BackupSource(BackupInfo info, int crc32c, Content state, Closeable
                             }
                         });
         try {
-            state.writeTo(measuring);
+            state.writeTo(Progress.counted(measuring));
             measuring.flush();
         } catch (IOException | RuntimeException e) {
             state.close();
@@ -107,26 +123,20 @@ public record BackupSource(BackupInfo info, int crc32c, Content state, Closeable
                 state::close);
     }
 
-    private static BackupSource ofStream(BackupInfo info, int crc32c, InputStream bytes) {
-        return new BackupSource(
-                info,
-                crc32c,
-                out -> {
-                    bytes.transferTo(out);
-                    return info.position();
-                },
-                bytes);
-    }
-
     /** Opens a state that is in a file already. */
     public static BackupSource ofFile(BackupOrigin origin, String engine, long position, Path file)
             throws IOException {
         CRC32C crc = new CRC32C();
         long size = Files.copy(file, new CheckedOutputStream(OutputStream.nullOutputStream(), crc));
-        return ofStream(
+        InputStream bytes = Files.newInputStream(file);
+        return new BackupSource(
                 BackupInfo.of(origin, engine, position, size),
                 (int) crc.getValue(),
-                Files.newInputStream(file));
+                out -> {
+                    bytes.transferTo(out);
+                    return position;
+                },
+                bytes);
     }
 
     @Override

@@ -30,7 +30,11 @@ public interface BackupSubject {
 
     /** Has the engine take a snapshot with all commands up to an applied position, and opens it. */
     default StateFiles snapshot(long position) throws IOException, InterruptedException {
-        return StoredState.take((SwitchableEngine) engine(), position, SnapshotFiles::of);
+        return StoredState.take(
+                (SwitchableEngine) engine(),
+                position,
+                new BackupJob(() -> false),
+                SnapshotFiles::of);
     }
 
     /** Whether a state that is in the archive gets no further snapshot, which would wake it. */

@@ -4,22 +4,25 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineContext;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.support.Shortage;
-import io.quorate.api.support.ThreadSet;
 import io.quorate.runtime.generation.ChangeStep;
+import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.storage.SpareSpace;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -36,7 +39,13 @@ public final class BackupTaker {
 
     /** Captures a state with all commands up to a position that this replica has applied. */
     private interface Capture {
-        StateSnapshot including(long position) throws IOException, InterruptedException;
+        StateSnapshot including(long position, BackupJob job)
+                throws IOException, InterruptedException;
+    }
+
+    /** Sends or saves a backup, which is valid until this returns. */
+    public interface Receiver {
+        void accept(BackupSource source) throws IOException;
     }
 
     private final BackupOrigin origin;
@@ -44,6 +53,8 @@ public final class BackupTaker {
     private final ConsensusEngine engine;
     private final Supplier<CompletionStage<Long>> read;
     private final Capture capture;
+    private final StateCopies copies = new StateCopies();
+    private final List<BackupJob> jobs = new CopyOnWriteArrayList<>();
 
     private BackupTaker(
             BackupOrigin origin,
@@ -62,7 +73,7 @@ public final class BackupTaker {
      * For the key-value server, whose state any thread can capture.
      *
      * @param folder the node's folder, for temporary files
-     * @param read makes a linearizable read
+     * @param read makes a linearizable read, and completes with the position of the state
      */
     public static BackupTaker ofServer(
             BackupOrigin origin,
@@ -70,7 +81,7 @@ public final class BackupTaker {
             ConsensusEngine engine,
             Supplier<CompletionStage<Long>> read,
             Supplier<StateSnapshot> view) {
-        return new BackupTaker(origin, folder, engine, read, position -> view.get());
+        return new BackupTaker(origin, folder, engine, read, (position, job) -> view.get());
     }
 
     /**
@@ -89,7 +100,7 @@ public final class BackupTaker {
                 folder,
                 engine,
                 () -> reads.apply(ReadMode.LINEARIZABLE).thenApply(BackupTaker::positionOf),
-                position -> StoredState.take(engine, position));
+                (position, job) -> StoredState.take(engine, position, job));
     }
 
     private static long positionOf(ReadResult result) {
@@ -99,81 +110,86 @@ public final class BackupTaker {
         return ((ReadResult.Ready) result).position();
     }
 
+    /** The backups that are being taken or delivered. Never blocks. */
+    public List<OperationProgress> progress() {
+        return jobs.stream().flatMap(job -> job.progress().read().stream()).toList();
+    }
+
     /**
-     * Takes a backup, and blocks until its size is known. The caller closes it. A temporary file
-     * holds it, so that a slow receiver does not keep the state pinned. If that file does not fit,
-     * the server reads its state twice instead.
+     * Takes a backup, and passes it to a receiver. A temporary file holds it, so that a slow
+     * receiver does not keep the state pinned. If that file does not fit, the server reads its
+     * state twice instead.
      *
      * @param local whether to take this replica's present state, which needs no leader. Otherwise
      *     the backup has every write that was acknowledged before this call
-     * @throws ConsensusException if the replica cannot confirm that, or has no state yet
+     * @param isAbandoned polled until the backup is ready; true makes this throw
+     * @throws ConsensusException if the replica cannot confirm those writes, or has no state yet
      */
-    public BackupSource take(boolean local) throws IOException, InterruptedException {
+    public BackupInfo take(boolean local, BooleanSupplier isAbandoned, Receiver receiver)
+            throws IOException, InterruptedException {
         // A node that keeps everything in memory has no folder.
-        return take(
-                local,
-                Files.isDirectory(folder) ? folder : Path.of(System.getProperty("java.io.tmpdir")));
+        Path scratch =
+                Files.isDirectory(folder) ? folder : Path.of(System.getProperty("java.io.tmpdir"));
+        return take(local, scratch, new BackupJob(isAbandoned), receiver);
     }
 
-    /**
-     * Saves a backup in a new file, on a thread of its own.
-     *
-     * @param local as for {@link #take(boolean)}
-     * @return completes with the backup's position
-     */
-    public CompletionStage<Long> save(Path file, boolean local, ThreadSet threads) {
-        CompletableFuture<Long> saved = new CompletableFuture<>();
-        Runnable task =
-                () -> {
-                    try {
-                        saved.complete(saveNow(file, local));
-                    } catch (RuntimeException | Error e) {
-                        saved.completeExceptionally(e);
-                    }
-                };
-        threads.factory("backup-" + origin.node()).newThread(task).start();
-        return saved;
-    }
-
-    private long saveNow(Path file, boolean local) {
-        try (StagedFile staged = new StagedFile(file);
-                BackupSource source = take(local, staged.folder())) {
-            return BackupWriter.save(source, staged).position();
-        } catch (FileAlreadyExistsException e) {
-            throw new ConsensusException(
-                    new ConsensusError.Invalid(file + " exists, and a backup overwrites no file"),
-                    e);
-        } catch (IOException e) {
-            throw new ConsensusException(
-                    new ConsensusError.StorageFailed(file + " cannot be written: " + e), e);
-        } catch (InterruptedException e) {
-            throw new ConsensusException(new ConsensusError.Closed(), e);
+    BackupInfo take(boolean local, Path scratch, BackupJob job, Receiver receiver)
+            throws IOException, InterruptedException {
+        jobs.add(job);
+        try (BackupSource source = prepare(awaitRequired(local, job), scratch, job)) {
+            return job.progress()
+                    .during(
+                            "delivers the backup",
+                            () -> {
+                                receiver.accept(source);
+                                return source.info();
+                            });
+        } finally {
+            jobs.remove(job);
         }
     }
 
-    private BackupSource take(boolean local, Path scratch)
+    private BackupSource prepare(long position, Path scratch, BackupJob job)
             throws IOException, InterruptedException {
-        long position = local ? engine.status().applied() : awaitAcknowledged();
         try {
-            return copy(position, scratch);
+            return copies.obtain(scratch, position, job, shared -> copy(position, scratch, shared));
         } catch (IOException e) {
             if (origin.isApplication()
                     || !(e instanceof SpareSpace.ExhaustedException || Shortage.isDiskFull(e))) {
                 throw e;
             }
-            return BackupSource.measure(origin, engine.name(), capture.including(position));
+            StateSnapshot state = capture.including(position, job);
+            return job.progress()
+                    .during(
+                            "measures its state",
+                            () -> BackupSource.measure(origin, engine.name(), state));
         }
     }
 
-    private BackupSource copy(long position, Path scratch)
+    private BackupSource copy(long position, Path scratch, BackupJob job)
             throws IOException, InterruptedException {
-        try (StateSnapshot state = capture.including(position)) {
+        job.progress().follow("captures its state", this::snapshot);
+        try (StateSnapshot state = capture.including(position, job)) {
             if (state.position() == 0) {
                 throw nothingToSave();
             }
-            return BackupSource.copy(
-                    origin, engine.name(), BackupSource.Content.of(state), SpareSpace.in(scratch));
+            BackupSource.Content content =
+                    out -> BackupSource.Content.of(state).writeTo(job.whileWanted(out));
+            return job.progress()
+                    .during(
+                            "copies its state",
+                            () ->
+                                    BackupSource.copy(
+                                            origin,
+                                            engine.name(),
+                                            content,
+                                            SpareSpace.in(scratch)));
         }
+    }
+
+    /** The snapshot on which an application's backup depends. A server's needs none. */
+    private Optional<OperationProgress> snapshot() {
+        return origin.isApplication() ? ServingLane.snapshotOf(engine) : Optional.empty();
     }
 
     static ConsensusException nothingToSave() {
@@ -181,31 +197,32 @@ public final class BackupTaker {
                 .asException();
     }
 
-    /** Waits until this replica has applied every acknowledged write. */
-    private long awaitAcknowledged() throws InterruptedException {
+    /** The position that a backup must have, once this replica has applied it. */
+    CompletionStage<Long> required(boolean local) {
+        return local ? CompletableFuture.completedStage(engine.status().applied()) : read.get();
+    }
+
+    private long awaitRequired(boolean local, BackupJob job)
+            throws IOException, InterruptedException {
+        job.progress().follow("waits for the acknowledged writes", this::snapshot);
         long begun = System.nanoTime();
         while (true) {
+            Optional<OperationProgress> before = snapshot();
             try {
-                return await(read.get());
+                return job.await(required(local));
             } catch (ConsensusException e) {
                 boolean isChanging =
                         engine instanceof SwitchableEngine switchable
-                                && switchable.step() != ChangeStep.NONE;
-                if (!isChanging || System.nanoTime() - begun > LEADER_NANOS) {
+                                && switchable.step() != ChangeStep.NONE
+                                && System.nanoTime() - begun <= LEADER_NANOS;
+                // A replica applies nothing while its state is being saved.
+                boolean isSaving =
+                        e.error() instanceof ConsensusError.Timeout && !snapshot().equals(before);
+                if (!isChanging && !isSaving) {
                     throw e;
                 }
                 Thread.sleep(PAUSE_MILLIS);
             }
-        }
-    }
-
-    static long await(CompletionStage<Long> position) throws InterruptedException {
-        try {
-            return position.toCompletableFuture().get();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException known
-                    ? known
-                    : new IllegalStateException(e);
         }
     }
 }

@@ -36,21 +36,22 @@ record StoredState(long position, InputStream in) implements StateSnapshot {
     }
 
     /** Takes a snapshot with all commands up to {@code applied}, and opens it. */
-    static StoredState take(SwitchableEngine engine, long applied)
+    static StoredState take(SwitchableEngine engine, long applied, BackupJob job)
             throws IOException, InterruptedException {
         return take(
                 engine,
                 applied,
+                job,
                 (store, info) -> new StoredState(info.position(), store.open(info)));
     }
 
-    static <T> T take(SwitchableEngine engine, long applied, Opener<T> opener)
+    static <T> T take(SwitchableEngine engine, long applied, BackupJob job, Opener<T> opener)
             throws IOException, InterruptedException {
         long begun = System.nanoTime();
         int taken = 0;
         while (true) {
             Optional<Generation> serving = openGeneration(engine);
-            BackupTaker.await(engine.snapshot());
+            job.await(engine.snapshot());
             taken = serving.isPresent() && serving.equals(openGeneration(engine)) ? taken + 1 : 0;
             if (taken > 0) {
                 long positionMin = taken < SNAPSHOTS_MAX ? applied : 0;

@@ -8,6 +8,8 @@
  *   <li>The file: {@code BackupFormat} defines it, {@link BackupWriter} writes it, {@link
  *       BackupFile} verifies it, and {@link BackupInfo} is its header.
  *   <li>Its state: {@link BackupSource}, {@code StoredState}, {@link LinkedSnapshot}.
+ *   <li>Requests: each is a {@code BackupJob}, and those that overlap share their {@code
+ *       StateCopies}. {@link BackupSaves} runs those of an application.
  *   <li>A new group: it adopts a {@link StagedBackup} at its start. {@link SetAside} moves a node's
  *       former files away.
  *   <li>After a lost quorum: {@link SalvageReplay} builds a state in a {@link SalvageTarget} from

@@ -2,6 +2,7 @@ package io.quorate.runtime.digest;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.StateComparison;
 import io.quorate.runtime.support.Fields;
 import java.io.DataInputStream;
@@ -23,7 +24,30 @@ final class DigestMessages {
     /** The topic of a {@link Report}. */
     static final String REPORT = "digest.report";
 
+    /** The topic of an empty request for what a member that is {@link Stage#WORKING} does. */
+    static final String PROGRESS = "digest.progress";
+
     private DigestMessages() {}
+
+    static Bytes encode(OperationProgress progress) {
+        return Fields.write(
+                out -> {
+                    Fields.bytes(out, Bytes.utf8(progress.step()));
+                    out.writeLong(progress.bytes());
+                    out.writeLong(progress.ticks());
+                });
+    }
+
+    static OperationProgress decodeProgress(Bytes bytes) {
+        return Fields.read(
+                bytes,
+                in ->
+                        new OperationProgress(
+                                OperationProgress.Kind.DIGEST,
+                                Fields.bytes(in).toUtf8(),
+                                in.readLong(),
+                                in.readLong()));
+    }
 
     /**
      * Asks for a {@link Sample}. It is repeated until the answer is final.

@@ -9,6 +9,7 @@ import io.quorate.api.EngineContext;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.StateComparison;
 import io.quorate.api.StateComparison.Result;
 import io.quorate.api.StateComparison.Verdict;
@@ -56,6 +57,8 @@ public final class Digests implements AutoCloseable {
      * @param applyLane the engine's, if it offers one; is not called before {@link #start}
      * @param interval as {@link io.quorate.api.ReplicaBuilder#digestInterval}
      * @param status is not called before {@link #start}
+     * @param snapshot of the snapshot that the engine is taking; is not called before {@link
+     *     #start}
      * @param stop stops the replica
      */
     public record Parts(
@@ -67,6 +70,7 @@ public final class Digests implements AutoCloseable {
             Supplier<Optional<ApplyLane>> applyLane,
             Duration interval,
             Supplier<EngineStatus> status,
+            Supplier<Optional<OperationProgress>> snapshot,
             Consumer<ConsensusError> stop) {}
 
     private final Parts group;
@@ -78,6 +82,7 @@ public final class Digests implements AutoCloseable {
     private final Findings findings;
     private final DigestSchedule schedule;
     private final ObservedStateMachine machine;
+    private final SharedRun<StateComparison> comparisons = new SharedRun<>(this::compareNow);
     private final OpenResults results = new OpenResults();
     private volatile ConsensusError.@Nullable Diverged divergence;
 
@@ -99,7 +104,12 @@ public final class Digests implements AutoCloseable {
         boolean isHosted = context.host().isPresent();
         this.group = group;
         this.self = context.self();
-        this.reader = new StateReader(context.stateMachine(), group.lanes, group.spools);
+        this.reader =
+                new StateReader(
+                        context.stateMachine(),
+                        group.lanes,
+                        group.spools,
+                        NodeBudget.of(context).newProgress(OperationProgress.Kind.DIGEST));
         int version =
                 context.stateMachine() instanceof VersionedStateMachine versioned
                         ? versioned.stateMachineVersion()
@@ -153,12 +163,54 @@ public final class Digests implements AutoCloseable {
         reader.expectAtLeast(snapshotBytes);
         group.calls.serve(DigestMessages.SAMPLE, (from, request) -> answer(request));
         group.calls.serve(DigestMessages.REPORT, (from, report) -> accept(Report.decode(report)));
+        group.calls.serve(
+                DigestMessages.PROGRESS,
+                (from, request) ->
+                        CompletableFuture.completedStage(DigestMessages.encode(ownWork())));
         schedule.start();
     }
 
-    /** Compares all members now. */
+    /** Compares all members, at a position that is not before that of any of their states now. */
     public CompletionStage<StateComparison> compare() {
-        return onLoop(() -> rounds.ofStates(members()).thenCompose(this::report));
+        return onLoop(
+                () ->
+                        comparisons.isRunning()
+                                ? rounds.furthest(members()).thenCompose(this::join)
+                                : comparisons.request(earlier -> false));
+    }
+
+    /**
+     * What has kept a member out of the running comparison may be over, so only a yes is shared.
+     */
+    private CompletionStage<StateComparison> join(long position) {
+        return comparisons.request(running -> running.isEqual() && running.position() >= position);
+    }
+
+    private CompletionStage<StateComparison> compareNow() {
+        return rounds.ofStates(members()).thenCompose(this::report);
+    }
+
+    /** Of this replica's comparison, or else of its digest for another's. Never blocks. */
+    public Optional<OperationProgress> progress() {
+        return rounds.progress().or(reader::progress);
+    }
+
+    /** What a request for the state waits for. */
+    private OperationProgress ownWork() {
+        return reader.progress()
+                .or(group.snapshot)
+                .orElseGet(
+                        () ->
+                                new OperationProgress(
+                                        OperationProgress.Kind.DIGEST,
+                                        "waits for its state machine",
+                                        0,
+                                        0));
+    }
+
+    /** The position of the state. It moves before a command's result is known. */
+    public long position() {
+        return samples.position();
     }
 
     /** Never blocks. */

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 /** Digests of a replica's state at positions that callers name ahead of time. Thread-safe. */
 public final class RequestedDigests implements DigestPositions {
 
-    /** Each request holds a view of the state until it is hashed. */
-    private static final int OPEN_MAX = 4;
+    /** One that is being hashed, and one more. Each holds a view of the state. */
+    private static final int OPEN_MAX = 2;
 
     private final Supplier<StateSnapshot> state;
     private final Executor worker;

@@ -1,7 +1,9 @@
 package io.quorate.runtime.digest;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.GroupAdmin;
 import io.quorate.api.NodeId;
+import io.quorate.api.OperationProgress;
 import io.quorate.runtime.digest.DigestMessages.Answer;
 import io.quorate.runtime.digest.DigestMessages.Request;
 import io.quorate.runtime.digest.DigestMessages.Stage;
@@ -9,6 +11,7 @@ import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +22,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Asks members for their samples at one position, until each has given its last answer or is given
- * up. Asking again tells a member that works for minutes from one that is down.
+ * up. Asking again tells a member that works for minutes from one that is down, and its progress
+ * from one that hangs.
  */
 final class Round {
 
@@ -27,17 +31,24 @@ final class Round {
 
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long WORK_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
+    private static final long STANDSTILL_NANOS = GroupAdmin.STANDSTILL_TIMEOUT.toNanos();
 
-    /** Once a member is done, the others have this long, and three times what it has needed. */
+    /** A round that is over sooner needs no messages about progress. */
+    private static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /**
+     * Once a member is done, others may stand still this long, and four times what it has needed.
+     */
     private static final long LAG_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /**
      * What a round has collected.
      *
      * @param answers the last answer of each member that has not fallen silent
+     * @param steps what each member did last, if it has said so
      */
-    record Outcome(Request request, Map<NodeId, Answer> answers) {
+    record Outcome(Request request, Map<NodeId, Answer> answers, Map<NodeId, String> steps) {
+
         boolean hasAny(Stage stage) {
             return answers.values().stream().anyMatch(answer -> answer.stage() == stage);
         }
@@ -47,6 +58,20 @@ final class Round {
         }
     }
 
+    /**
+     * What a member does.
+     *
+     * @param sinceNanos how long the round had run when that last changed
+     */
+    private record Work(OperationProgress progress, long sinceNanos) {
+
+        static final Work UNKNOWN =
+                new Work(
+                        new OperationProgress(
+                                OperationProgress.Kind.DIGEST, "shows no progress", 0, 0),
+                        0);
+    }
+
     private final PeerCalls calls;
     private final Lanes lanes;
     private final Request request;
@@ -54,8 +79,11 @@ final class Round {
     private final Map<NodeId, Answer> answers = new TreeMap<>();
     private final Set<NodeId> open = new TreeSet<>();
     private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    private final Map<NodeId, Work> works = new TreeMap<>();
+    private long ticks;
+    private volatile Optional<OperationProgress> progress = Optional.empty();
 
-    /** How long the round may take, as far as the answers so far say. */
+    /** How long a member may show no progress, as far as the answers so far say. */
     private long limitNanos;
 
     private boolean isAnyDone;
@@ -79,6 +107,11 @@ final class Round {
         return outcome;
     }
 
+    /** What the member does that has stood still longest; empty at first. Any thread may ask. */
+    Optional<OperationProgress> progress() {
+        return progress;
+    }
+
     private void poll(NodeId member) {
         Bytes asked = request.encode();
         calls.call(member, DigestMessages.SAMPLE, asked, CALL_TIMEOUT)
@@ -95,28 +128,71 @@ final class Round {
                 answer.map(Answer::stage)
                         .map(stage -> stage == Stage.DONE || stage == Stage.MISSED)
                         .orElse(true);
-        if (isFinal || elapsed >= limitNanos) {
+        if (isFinal || elapsed - workOf(member).sinceNanos >= limitNanos) {
             open.remove(member);
+            showProgress();
             completeIfOver();
         } else {
+            if (elapsed >= QUICK_NANOS && answer.orElseThrow().stage() == Stage.WORKING) {
+                askProgress(member);
+            }
             long pause = Math.min(PAUSE_NANOS_MAX, Math.max(PAUSE_NANOS_MIN, elapsed / 4));
             lanes.loopAfter(pause, () -> poll(member));
         }
+    }
+
+    /**
+     * Release 0.5.0 refuses the call, so its members seem to stand still from the round's start.
+     */
+    private void askProgress(NodeId member) {
+        calls.call(member, DigestMessages.PROGRESS, Bytes.EMPTY, CALL_TIMEOUT)
+                .thenApply(DigestMessages::decodeProgress)
+                .thenAccept(reported -> lanes.loop(() -> onProgress(member, reported)));
+    }
+
+    private void onProgress(NodeId member, OperationProgress reported) {
+        if (open.contains(member) && !workOf(member).progress.equals(reported)) {
+            works.put(member, new Work(reported, lanes.nanoTime() - startNanos));
+            showProgress();
+        }
+    }
+
+    private void showProgress() {
+        ticks++;
+        progress =
+                open.stream()
+                        .min(Comparator.comparingLong(member -> workOf(member).sinceNanos))
+                        .map(this::waitingFor);
+    }
+
+    private Work workOf(NodeId member) {
+        return works.getOrDefault(member, Work.UNKNOWN);
+    }
+
+    private OperationProgress waitingFor(NodeId member) {
+        OperationProgress its = workOf(member).progress;
+        return new OperationProgress(
+                its.kind(),
+                "waits for node " + member + ", which " + its.step(),
+                its.bytes(),
+                ticks);
     }
 
     private void record(NodeId member, Answer answer, long elapsed) {
         answers.put(member, answer);
         if (!isAnyDone && answer.stage() == Stage.DONE) {
             isAnyDone = true;
-            limitNanos = LAG_NANOS + 4 * elapsed;
+            limitNanos = Math.min(STANDSTILL_NANOS, LAG_NANOS + 4 * elapsed);
         } else if (!isAnyDone && answer.stage() == Stage.WORKING) {
-            limitNanos = WORK_NANOS_MAX;
+            limitNanos = STANDSTILL_NANOS;
         }
     }
 
     private void completeIfOver() {
         if (open.isEmpty()) {
-            outcome.complete(new Outcome(request, answers));
+            Map<NodeId, String> steps = new TreeMap<>();
+            works.forEach((member, work) -> steps.put(member, work.progress.step()));
+            outcome.complete(new Outcome(request, answers, steps));
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.quorate.runtime.digest;
 
 import io.quorate.api.NodeId;
+import io.quorate.api.OperationProgress;
+import io.quorate.api.support.Progress;
 import io.quorate.runtime.digest.DigestMessages.Answer;
 import io.quorate.runtime.digest.DigestMessages.Request;
 import io.quorate.runtime.digest.DigestMessages.Stage;
@@ -8,6 +10,7 @@ import io.quorate.runtime.digest.Round.Outcome;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -32,6 +35,7 @@ final class Rounds {
     private final Lanes lanes;
     private final Samples samples;
     private final LongSupplier decided;
+    private final Progress progress = new Progress(OperationProgress.Kind.DIGEST);
     private long lastRound;
     private long compared;
 
@@ -57,7 +61,23 @@ final class Rounds {
         return new Round(calls, lanes, request, PATIENCE_NANOS).ask(members);
     }
 
-    /** Collects the rejections and the states. */
+    /** The furthest position that a member's state has at present. */
+    CompletableFuture<Long> furthest(Collection<NodeId> members) {
+        return new Round(calls, lanes, new Request(++lastRound, 0, false, compared), PATIENCE_NANOS)
+                .ask(members)
+                .thenApply(Rounds::furthestOf);
+    }
+
+    private static long furthestOf(Outcome outcome) {
+        return outcome.answers().values().stream().mapToLong(Answer::position).max().orElse(0);
+    }
+
+    /** Empty unless states are being collected. Any thread may ask. */
+    Optional<OperationProgress> progress() {
+        return progress.read();
+    }
+
+    /** Collects the rejections and the states. Only one such search runs at a time. */
     CompletableFuture<Outcome> ofStates(Collection<NodeId> members) {
         Search search = new Search();
         search.measureAndAsk(members);
@@ -73,6 +93,7 @@ final class Rounds {
         private long sinceDecided;
 
         void measureAndAsk(Collection<NodeId> members) {
+            progress.begin("chooses a position");
             sinceNanos = lanes.nanoTime();
             sinceDecided = decided.getAsLong();
             lanes.loopAfter(MEASURE_NANOS, () -> ask(members));
@@ -87,19 +108,19 @@ final class Rounds {
                             ? Math.max(furthest, samples.position())
                             : Math.max(furthest, decided.getAsLong()) + (long) (pace * leadNanos);
             Request request = new Request(++lastRound, position, true, compared);
-            new Round(calls, lanes, request, PATIENCE_NANOS + 2 * leadNanos)
-                    .ask(members)
-                    .thenAccept(this::onOutcome);
+            Round round = new Round(calls, lanes, request, PATIENCE_NANOS + 2 * leadNanos);
+            progress.follow("waits for the members", round::progress);
+            round.ask(members).thenAccept(this::onOutcome);
         }
 
         private void onOutcome(Outcome outcome) {
             Collection<NodeId> answering = outcome.answers().keySet();
-            furthest =
-                    outcome.answers().values().stream().mapToLong(Answer::position).max().orElse(0);
+            furthest = furthestOf(outcome);
             boolean isMissed = outcome.hasAny(Stage.MISSED);
             boolean isUnreached =
                     outcome.hasAny(Stage.BEHIND) && furthest < outcome.request().position();
             if (++attempts == ATTEMPTS_MAX || !(isMissed || isUnreached)) {
+                progress.end();
                 result.complete(outcome);
             } else if (isMissed) {
                 leadNanos *= 2;

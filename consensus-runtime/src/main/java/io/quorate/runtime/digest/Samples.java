@@ -9,7 +9,9 @@ import io.quorate.runtime.digest.StateReader.Reading;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
@@ -36,6 +38,9 @@ final class Samples implements DigestPositions {
 
         /** The {@link Sample#version} when the state was read. */
         int version;
+
+        /** The reader's {@link StateReader#endedUses} when a miss was first answered. */
+        OptionalInt missedAt = OptionalInt.empty();
 
         /** Null until the state has reached the position; cancelled if it has missed it. */
         @Nullable CompletableFuture<Reading> reading;
@@ -108,7 +113,7 @@ final class Samples implements DigestPositions {
         // Asked once and first, since another thread may cancel the reading at any moment.
         boolean isDone = reading.isPresent() && reading.get().isDone();
         if (isDone && reading.get().isCancelled()) {
-            return new Answer(Stage.MISSED, now);
+            return new Answer(isStillTaken(request) ? Stage.WORKING : Stage.MISSED, now);
         }
         if (!isDone || now < request.position()) {
             boolean isReached =
@@ -117,6 +122,17 @@ final class Samples implements DigestPositions {
         }
         answered = Math.max(answered, request.position());
         return new Answer(Stage.DONE, now, Optional.of(sample(request, reading.get().join())));
+    }
+
+    /**
+     * Whether the snapshot or digest that has made a request miss its position still runs. The
+     * caller hears of the miss only afterwards, since it would miss its next position too.
+     */
+    private boolean isStillTaken(Request request) {
+        Wanted asked = Objects.requireNonNull(wanted.get(request.round()));
+        int ended = reader.endedUses();
+        asked.missedAt = OptionalInt.of(asked.missedAt.orElse(ended));
+        return !reader.isFree() && asked.missedAt.getAsInt() == ended;
     }
 
     private Sample sample(Request request, Reading reading) {

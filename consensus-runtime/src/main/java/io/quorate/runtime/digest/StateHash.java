@@ -1,6 +1,7 @@
 package io.quorate.runtime.digest;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.support.Progress;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -35,7 +36,7 @@ final class StateHash {
 
     Fingerprint of(Source state) throws IOException {
         OutputStream out = new BufferedOutputStream(new Sink(), BUFFER_BYTES);
-        state.writeTo(out);
+        state.writeTo(Progress.counted(out));
         out.flush();
         Bytes ofBytes = Bytes.wrap(exact.digest());
         return new Fingerprint(isCanonical, isCanonical ? ofBytes : ofCounts(), ofBytes);

@@ -3,10 +3,12 @@ package io.quorate.runtime.digest;
 import io.quorate.api.ApplicationCode;
 import io.quorate.api.CanonicalState;
 import io.quorate.api.FileSnapshot;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.support.FutureFailure;
+import io.quorate.api.support.Progress;
 import io.quorate.api.support.SpoolFolder;
 import io.quorate.runtime.host.Attempt;
 import io.quorate.runtime.host.Lanes;
@@ -35,6 +37,8 @@ final class StateReader {
     private static final String FILES =
             "its snapshots are files, whose bytes differ between replicas; implement CanonicalState";
 
+    private static final String HASHES = "hashes its state";
+
     /** A state that cannot be read rests like one of this size. */
     private static final long FAILED_BYTES = 8 << 20;
 
@@ -57,13 +61,16 @@ final class StateReader {
     private final StateMachine machine;
     private final Lanes lanes;
     private final SpoolFolder spools;
+    private final Progress progress;
     private final AtomicInteger engineSnapshots = new AtomicInteger();
+    private final AtomicInteger endedUses = new AtomicInteger();
     private volatile @Nullable Hashing hashing;
     private volatile DigestCost cost;
     private volatile boolean hasFiles;
     private volatile boolean isClosed;
 
-    StateReader(StateMachine machine, Lanes lanes, SpoolFolder spools) {
+    StateReader(StateMachine machine, Lanes lanes, SpoolFolder spools, Progress progress) {
+        this.progress = progress;
         this.machine = machine;
         this.lanes = lanes;
         this.spools = spools;
@@ -73,6 +80,16 @@ final class StateReader {
 
     DigestCost cost() {
         return cost;
+    }
+
+    /** Empty unless the state is being read. */
+    Optional<OperationProgress> progress() {
+        return progress.read();
+    }
+
+    /** Changes whenever something ends that has kept this from being {@linkplain #isFree free}. */
+    int endedUses() {
+        return endedUses.get();
     }
 
     /** Whether {@link #read} can begin now. */
@@ -89,9 +106,13 @@ final class StateReader {
         long startNanos = lanes.nanoTime();
         StateHash hash = new StateHash(machine instanceof CanonicalState);
         CompletableFuture<Reading> result = new CompletableFuture<>();
+        progress.begin("captures its state");
         Attempt.run(
                 () -> code.runIo(() -> readNow(startNanos, hash, result)),
                 failure -> result.complete(failed(startNanos, hash, failure)));
+        if (hashing == null) {
+            progress.end();
+        }
         return result;
     }
 
@@ -102,7 +123,9 @@ final class StateReader {
         } else if (machine instanceof TransactionalStateMachine<?, ?, ?> stored) {
             hashInBackground(stored.prepareCanonicalForm(), startNanos, hash, result);
         } else if (machine instanceof CanonicalState canonical) {
-            Fingerprint state = hash.of(out -> CanonicalState.write(canonical, out));
+            Fingerprint state =
+                    progress.during(
+                            HASHES, () -> hash.of(out -> CanonicalState.write(canonical, out)));
             spent(startNanos, hash.size());
             result.complete(new Reading(state));
         } else if (hasFiles) {
@@ -113,7 +136,8 @@ final class StateReader {
     }
 
     private void readSnapshot(long startNanos, StateHash hash, CompletableFuture<Reading> result) {
-        StateSnapshot snapshot = spools.during(machine::prepareSnapshot);
+        StateSnapshot snapshot =
+                progress.during("saves its state", () -> spools.during(machine::prepareSnapshot));
         if (snapshot instanceof FileSnapshot) {
             hasFiles = true;
             snapshot.close();
@@ -130,6 +154,7 @@ final class StateReader {
             CompletableFuture<Reading> result) {
         Hashing started = new Hashing(snapshot, hash, lanes.nanoTime() - startNanos, result);
         hashing = started;
+        progress.awaitTurn();
         lanes.background(started::run);
         if (isClosed) {
             close();
@@ -176,6 +201,7 @@ final class StateReader {
 
     void onEngineSnapshotClosed() {
         engineSnapshots.decrementAndGet();
+        endedUses.incrementAndGet();
     }
 
     /** Raises the assumed size of the state, before it is first read. */
@@ -228,7 +254,7 @@ final class StateReader {
                 if (!isOver) {
                     Attempt.run(
                             () -> {
-                                reading = new Reading(code.getIo(() -> hash.of(snapshot::writeTo)));
+                                reading = new Reading(code.getIo(this::hashSnapshot));
                                 spent(startNanos, hash.size());
                             },
                             failure ->
@@ -240,6 +266,10 @@ final class StateReader {
             } finally {
                 endAndUnlock();
             }
+        }
+
+        private Fingerprint hashSnapshot() throws IOException {
+            return progress.during(HASHES, () -> hash.of(snapshot::writeTo));
         }
 
         void endAndUnlock() {
@@ -259,7 +289,9 @@ final class StateReader {
             Attempt.run(
                     () -> code.run(snapshot::close),
                     failure -> LOG.warn("a captured state cannot be closed", failure));
+            progress.end();
             hashing = null;
+            endedUses.incrementAndGet();
             if (whole == null) {
                 spent(
                         lanes.nanoTime() - Math.max(captureNanos, cost.workNanos()),

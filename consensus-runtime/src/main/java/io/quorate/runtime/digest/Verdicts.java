@@ -190,7 +190,10 @@ final class Verdicts {
         }
         return switch (answer.stage()) {
             case BEHIND -> "it has only reached position " + answer.position();
-            case WORKING -> "it takes too long to read its state";
+            case WORKING ->
+                    Optional.ofNullable(outcome.steps().get(node))
+                            .map(step -> "it makes no progress while it " + step)
+                            .orElse("it takes too long to read its state");
             case MISSED -> "it has passed the position without a digest";
             case DONE -> answer.sample().map(Sample::problem).orElse("");
         };

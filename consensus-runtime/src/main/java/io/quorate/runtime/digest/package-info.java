@@ -13,6 +13,7 @@
  *   <li>Reading a state: {@link DigestedStateMachine} pauses at the {@link DigestPositions}, and
  *       {@code StateReader} takes a {@code Fingerprint}. {@code Rejections} records which commands
  *       were rejected.
+ *   <li>Requests that overlap: {@link SharedRun}.
  *   <li>The outcome: {@link DivergenceMark} durably records that a replica has diverged.
  * </ul>
  */

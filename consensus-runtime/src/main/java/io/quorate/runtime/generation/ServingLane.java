@@ -1,12 +1,13 @@
 package io.quorate.runtime.generation;
 
 import io.quorate.api.ConsensusEngine;
+import io.quorate.api.OperationProgress;
 import io.quorate.runtime.host.ApplyLane;
 import io.quorate.runtime.host.Listeners;
 import io.quorate.runtime.host.ReplicaEngine;
 import java.util.Optional;
 
-/** Finds the apply lane that serves a group at present, and its engine's listeners. */
+/** Finds the apply lane that serves a group at present, and its engine's listeners and snapshot. */
 public final class ServingLane {
 
     private ServingLane() {}
@@ -27,6 +28,20 @@ public final class ServingLane {
         }
         return engine instanceof ReplicaEngine<?> hosted
                 ? Optional.of(hosted.listeners())
+                : Optional.empty();
+    }
+
+    /**
+     * Internal. Empty unless the engine is taking a snapshot, and shows its progress.
+     *
+     * @hidden
+     */
+    public static Optional<OperationProgress> snapshotOf(ConsensusEngine engine) {
+        if (engine instanceof SwitchableEngine switchable && switchable.generation().isPresent()) {
+            return snapshotOf(switchable.running().engine());
+        }
+        return engine instanceof ReplicaEngine<?> hosted
+                ? hosted.snapshotProgress()
                 : Optional.empty();
     }
 

@@ -9,12 +9,17 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.StateComparison;
+import io.quorate.api.support.ThreadSet;
+import io.quorate.runtime.backup.BackupSaves;
 import io.quorate.runtime.digest.Digests;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
+import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.poll.Polls;
+import io.quorate.runtime.poll.Standstill;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,11 +39,15 @@ final class Administration implements GroupAdmin {
     private final Group group;
     private final Operations operations;
     private final Polls polls;
+    private final Standstill standstill;
+    private final BackupSaves saves;
 
-    Administration(Group group, Polls polls) {
+    Administration(Group group, Polls polls, ThreadSet backupThreads) {
         this.group = group;
         this.operations = group.operations();
         this.polls = polls;
+        this.standstill = new Standstill(group.context().self(), group.lanes());
+        this.saves = new BackupSaves(backupThreads, standstill);
     }
 
     Group group() {
@@ -239,7 +248,9 @@ final class Administration implements GroupAdmin {
 
     @Override
     public CompletionStage<Long> snapshot() {
-        return deliver(group.engine().snapshot());
+        CompletableFuture<Long> taken = group.snapshot().toCompletableFuture();
+        standstill.watch(taken, () -> ServingLane.snapshotOf(group.engine()));
+        return deliver(taken);
     }
 
     @Override
@@ -255,12 +266,23 @@ final class Administration implements GroupAdmin {
 
     @Override
     public CompletionStage<Long> backup(Path file) {
-        return deliver(CompletableFuture.allOf().thenCompose(now -> group.saveBackup(file, false)));
+        return save(file, false);
     }
 
     @Override
     public CompletionStage<Long> backupLocal(Path file) {
-        return deliver(CompletableFuture.allOf().thenCompose(now -> group.saveBackup(file, true)));
+        return save(file, true);
+    }
+
+    private CompletionStage<Long> save(Path file, boolean local) {
+        return deliver(
+                CompletableFuture.allOf()
+                        .thenCompose(now -> saves.save(group.backups(), file, local)));
+    }
+
+    @Override
+    public List<OperationProgress> progress() {
+        return group.progress();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.quorate.api.DurableStateMachine;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineListener;
 import io.quorate.api.GroupAdmin;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.Replica;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.SnapshotInfo;
@@ -39,8 +40,10 @@ import io.quorate.runtime.session.SubmittedCommands;
 import io.quorate.runtime.storage.FreeSpace;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -73,6 +76,7 @@ public final class Group implements AutoCloseable {
     private final Optional<Path> backupFolder;
     private final Optional<CallbackPool> callbackPool;
     private final ThreadSet backupThreads = new ThreadSet();
+    private final Optional<BackupTaker> backups;
     private final Optional<ScheduledBackup> scheduled;
     private final Supplier<Optional<String>> history;
     private final List<Supplier<List<Concern>>> concerns = new CopyOnWriteArrayList<>();
@@ -125,7 +129,8 @@ public final class Group implements AutoCloseable {
         Polls polls = parts.add(new Polls(lanes, Duration.ofMillis(100), Integer.MAX_VALUE));
         this.leader = new LeaderOperations(engine, polls, plan.addressProblem);
         this.operations = new ForwardedOperations(engine, leader, calls, polls);
-        this.admin = new Administration(this, polls);
+        this.backups = newBackupTaker();
+        this.admin = new Administration(this, polls, backupThreads);
         SnapshotConcern snapshots = new SnapshotConcern();
         engine.addListener(snapshots);
         addConcerns(snapshots::concerns);
@@ -133,6 +138,15 @@ public final class Group implements AutoCloseable {
         scheduled.ifPresent(backup -> addConcerns(backup::concerns));
         database.ifPresent(created -> addConcerns(created::concerns));
         watchProgress();
+    }
+
+    private Optional<BackupTaker> newBackupTaker() {
+        return engine instanceof SwitchableEngine switchable && sessions.isPresent()
+                ? backupFolder.map(
+                        folder ->
+                                BackupTaker.ofApplication(
+                                        context, folder, switchable, sessions.orElseThrow()::read))
+                : Optional.empty();
     }
 
     private ScheduledBackup newBackup(GroupBuilder.Schedule schedule) {
@@ -204,6 +218,7 @@ public final class Group implements AutoCloseable {
                         () -> ServingLane.of(engine()),
                         interval,
                         () -> engine().status(),
+                        () -> ServingLane.snapshotOf(engine()),
                         this::stopFor),
                 () -> database.map(GroupDatabase::visibleMark).orElse(Bytes.EMPTY));
     }
@@ -315,20 +330,35 @@ public final class Group implements AutoCloseable {
      *     GroupBuilder#backups backups}
      */
     public BackupTaker backups() {
-        if (engine instanceof SwitchableEngine switchable
-                && sessions.isPresent()
-                && backupFolder.isPresent()) {
-            return BackupTaker.ofApplication(
-                    context, backupFolder.get(), switchable, sessions.get()::read);
-        }
-        throw new ConsensusError.Invalid(
-                        "backups need an engine that can be changed, and no"
-                                + " engine factory of your own")
-                .asException();
+        return backups.orElseThrow(
+                () ->
+                        new ConsensusError.Invalid(
+                                        "backups need an engine that can be changed, and no engine factory of your own")
+                                .asException());
     }
 
-    CompletionStage<Long> saveBackup(Path file, boolean local) {
-        return backups().save(file, local, backupThreads);
+    /**
+     * As {@link GroupAdmin#snapshot}, for a caller who watches its progress. Those who find the
+     * running snapshot too old ask again when it ends, and the engine lets them share the next.
+     */
+    public CompletionStage<Long> snapshot() {
+        // The engine's status may lag behind an acknowledgement.
+        long required = digests.map(Digests::position).orElse(Long.MAX_VALUE);
+        boolean isJoining = ServingLane.snapshotOf(engine).isPresent();
+        return engine.snapshot()
+                .thenCompose(
+                        taken ->
+                                isJoining && taken < required
+                                        ? engine.snapshot()
+                                        : CompletableFuture.completedStage(taken));
+    }
+
+    List<OperationProgress> progress() {
+        List<OperationProgress> all = new ArrayList<>();
+        ServingLane.snapshotOf(engine).ifPresent(all::add);
+        digests.flatMap(Digests::progress).ifPresent(all::add);
+        backups.map(BackupTaker::progress).ifPresent(all::addAll);
+        return List.copyOf(all);
     }
 
     Optional<BackupStatus> backupStatus() {

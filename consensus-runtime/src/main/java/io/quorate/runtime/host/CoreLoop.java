@@ -11,6 +11,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.ReplicaLog;
@@ -20,6 +21,7 @@ import io.quorate.runtime.Invariant;
 import io.quorate.runtime.ProtocolCore;
 import io.quorate.runtime.host.Counters.Count;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -557,6 +559,10 @@ final class CoreLoop<M> implements Loop<M> {
 
     EngineStatus status() {
         return board.status();
+    }
+
+    Optional<OperationProgress> snapshotProgress() {
+        return snapshots.progress();
     }
 
     ApplyCost applyCost() {

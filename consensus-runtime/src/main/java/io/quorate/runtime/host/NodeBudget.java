@@ -1,7 +1,10 @@
 package io.quorate.runtime.host;
 
 import io.quorate.api.EngineContext;
+import io.quorate.api.OperationProgress;
+import io.quorate.api.support.Progress;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The memory, snapshots, transfers and digests that the groups of a node share. */
 public final class NodeBudget {
@@ -21,6 +24,7 @@ public final class NodeBudget {
     private final Permits taking;
     private final Permits receiving;
     private final Permits sending;
+    private final AtomicLong work = new AtomicLong();
 
     /** When the last reserved turn for a digest ends. Guarded by this. */
     private OptionalLong digestTurnsEndNanos = OptionalLong.empty();
@@ -70,6 +74,15 @@ public final class NodeBudget {
         long waitNanos = Math.max(0, digestTurnsEndNanos.orElse(nowNanos) - nowNanos);
         digestTurnsEndNanos = OptionalLong.of(nowNanos + waitNanos + lengthNanos);
         return waitNanos;
+    }
+
+    /**
+     * Counts an operation that takes turns with those of the node's other groups. Internal.
+     *
+     * @hidden
+     */
+    public Progress newProgress(OperationProgress.Kind kind) {
+        return new Progress(kind, work);
     }
 
     Permits.Holder toTakeSnapshots() {

@@ -15,6 +15,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
@@ -401,6 +402,15 @@ public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane, Apply
      */
     public Listeners listeners() {
         return listeners;
+    }
+
+    /**
+     * Internal. Empty unless a snapshot is being taken.
+     *
+     * @hidden
+     */
+    public Optional<OperationProgress> snapshotProgress() {
+        return Optional.ofNullable(loop).flatMap(CoreLoop::snapshotProgress);
     }
 
     @Override

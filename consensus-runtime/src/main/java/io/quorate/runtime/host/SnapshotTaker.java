@@ -3,12 +3,14 @@ package io.quorate.runtime.host;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.SnapshotStore.Draft;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.support.FutureFailure;
+import io.quorate.api.support.Progress;
 import io.quorate.api.support.Shortage;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.storage.DiskFullException;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,8 @@ final class SnapshotTaker {
 
     private static final int BUFFER_BYTES = 1 << 13;
     private static final long PREPARE_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+
+    private static final String WAITS_FOR_STATE = "waits for its state machine";
 
     /** Callbacks to the replica. */
     interface Host {
@@ -67,6 +72,7 @@ final class SnapshotTaker {
     private final Lanes lanes;
     private final Host host;
     private final Permits.Holder permit;
+    private final Progress progress;
     private final List<CompletableFuture<Long>> waiting = new ArrayList<>();
     private boolean busy;
     private boolean isCapturing;
@@ -90,8 +96,10 @@ final class SnapshotTaker {
             SnapshotStore store,
             Lanes lanes,
             Host host,
-            Permits.Holder permit) {
+            Permits.Holder permit,
+            Progress progress) {
         this.permit = permit;
+        this.progress = progress;
         this.stateMachine = stateMachine;
         this.store = store;
         this.lanes = lanes;
@@ -115,6 +123,11 @@ final class SnapshotTaker {
 
     boolean isBusy() {
         return busy;
+    }
+
+    /** Present from before the capture until the waiters have their outcome. Any thread may ask. */
+    Optional<OperationProgress> progress() {
+        return closed ? Optional.empty() : progress.read();
     }
 
     boolean isCapturing() {
@@ -151,6 +164,7 @@ final class SnapshotTaker {
         if (!busy) {
             busy = true;
             isCapturing = true;
+            progress.begin(WAITS_FOR_STATE);
             lanes.apply(this::prepareWithPermit);
         }
     }
@@ -164,8 +178,10 @@ final class SnapshotTaker {
         Runnable granted =
                 () -> {
                     limitPermit();
+                    progress.begin(WAITS_FOR_STATE);
                     lanes.apply(this::prepare);
                 };
+        progress.awaitTurn();
         if (permit.acquireOrQueue(granted)) {
             limitPermit();
             prepare();
@@ -193,7 +209,8 @@ final class SnapshotTaker {
     private void prepare() {
         Attempt.run(
                 () -> {
-                    StateSnapshot prepared = stateMachine.prepareSnapshot();
+                    StateSnapshot prepared =
+                            progress.during("saves its state", stateMachine::prepareSnapshot);
                     preparing = null;
                     held = prepared;
                     host.onLoop(() -> prepared(prepared));
@@ -214,6 +231,7 @@ final class SnapshotTaker {
 
     private void prepared(StateSnapshot prepared) {
         isCapturing = false;
+        progress.awaitTurn();
         long position = prepared.position();
         if (position < position() || (position == position() && !store.isDamaged())) {
             lanes.background(
@@ -240,7 +258,8 @@ final class SnapshotTaker {
     private @Nullable SnapshotInfo publishAndClose(StateSnapshot prepared, Bytes header)
             throws IOException {
         try {
-            SnapshotInfo published = publish(prepared, header);
+            SnapshotInfo published =
+                    progress.during("writes its snapshot", () -> publish(prepared, header));
             checkPosition(prepared, published);
             return published;
         } finally {
@@ -281,13 +300,14 @@ final class SnapshotTaker {
             if (!draft.addCheckpoint(prepared, () -> closed)) {
                 OutputStream out =
                         new BufferedOutputStream(new Stoppable(draft.out()), BUFFER_BYTES);
-                prepared.writeTo(out);
+                prepared.writeTo(Progress.counted(out));
                 out.flush();
             }
             if (isCovered(position)) {
                 return null;
             }
             long size = draft.size();
+            progress.begin("syncs its snapshot");
             SnapshotInfo published = draft.publish();
             writtenBytes = size;
             Invariant.check(
@@ -328,6 +348,7 @@ final class SnapshotTaker {
         ConsensusError why = errorOf(what, cause);
         busy = false;
         isCapturing = false;
+        progress.end();
         permit.release();
         host.snapshotFailed(why, cause);
         takeWaiting()
@@ -338,6 +359,7 @@ final class SnapshotTaker {
 
     private void done(long position) {
         busy = false;
+        progress.end();
         permit.release();
         takeWaiting().forEach(outcome -> outcome.complete(position));
     }

@@ -6,6 +6,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.NodeId;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.support.FutureFailure;
@@ -17,6 +18,7 @@ import io.quorate.runtime.ProtocolCore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -92,7 +94,12 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         this.sending = budget.toSendSnapshots();
         this.taker =
                 new SnapshotTaker(
-                        context.stateMachine(), store, lanes, this, budget.toTakeSnapshots());
+                        context.stateMachine(),
+                        store,
+                        lanes,
+                        this,
+                        budget.toTakeSnapshots(),
+                        budget.newProgress(OperationProgress.Kind.SNAPSHOT));
         this.sender = new SnapshotSender<>(store, lanes, outbox, context, loop, sending);
         this.turns =
                 new SnapshotTurns(
@@ -192,6 +199,11 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
             turns.onCaptureBegun();
         }
         taker.take(outcome);
+    }
+
+    /** Of the snapshot that is being taken. May be called on any thread. */
+    Optional<OperationProgress> progress() {
+        return taker.progress();
     }
 
     /** Whether a peer's snapshot has arrived whole, and is being stored or restored. */

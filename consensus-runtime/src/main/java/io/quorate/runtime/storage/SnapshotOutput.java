@@ -1,5 +1,6 @@
 package io.quorate.runtime.storage;
 
+import io.quorate.api.support.Progress;
 import io.quorate.runtime.Invariant;
 import java.io.IOException;
 import java.io.InputStream;
@@ -99,6 +100,7 @@ final class SnapshotOutput extends OutputStream {
                 break;
             }
             write(chunk, 0, read);
+            Progress.add(read);
         }
         flush();
     }

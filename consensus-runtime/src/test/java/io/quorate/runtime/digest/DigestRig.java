@@ -16,12 +16,14 @@ import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.StateComparison;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.Storage;
 import io.quorate.api.Transport;
 import io.quorate.api.support.DigestInterval;
+import io.quorate.api.support.Progress;
 import io.quorate.api.support.SpoolFolder;
 import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.host.Lanes;
@@ -85,6 +87,7 @@ final class DigestRig {
         final NodeId id;
         final PeerCalls calls;
         final Digests digests;
+        final Progress snapshot = new Progress(OperationProgress.Kind.SNAPSHOT);
         Optional<ConsensusError> failure = Optional.empty();
         EnvelopeListener listener;
         boolean isHung;
@@ -123,6 +126,7 @@ final class DigestRig {
                                     () -> offersLane ? Optional.of(this::apply) : Optional.empty(),
                                     interval,
                                     this::status,
+                                    snapshot::read,
                                     why -> failure = Optional.of(why)),
                             () -> Bytes.EMPTY);
             digests.start(snapshotBytes);

@@ -42,10 +42,8 @@ class RequestedDigestsTest {
     @Test
     void fewRequestsAreOpenAtATime() {
         var first = digests.at(1);
-        for (long position = 2; position <= 4; position++) {
-            assertThat(digests.at(position)).isNotDone();
-            digests.reached(position);
-        }
+        assertThat(digests.at(2)).isNotDone();
+        digests.reached(2);
         assertThat(digests.at(5)).isCompletedWithValue(Optional.empty());
 
         digests.giveUp(1);

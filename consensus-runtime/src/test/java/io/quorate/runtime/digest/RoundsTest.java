@@ -157,6 +157,86 @@ class RoundsTest {
         assertThat(state.open).isZero();
     }
 
+    /** Lets node 3 show progress with a snapshot of its engine. */
+    private void writeSnapshotFor(int seconds) {
+        for (int left = seconds; left > 0; left--) {
+            rig.node(3).snapshot.begin("writes its snapshot");
+            rig.run(Duration.ofSeconds(1));
+        }
+    }
+
+    private CompletableFuture<StateComparison> compare(int node) {
+        return rig.node(node).digests.compare().toCompletableFuture();
+    }
+
+    @Test
+    void memberIsAwaitedWhileItAdvancesAndNamedOnceItStandsStill() {
+        rig.interval = Duration.ZERO;
+        rig.with(new Count(), new Count(), new Count());
+        StateSnapshot ofEngine = rig.node(3).digests.stateMachine().prepareSnapshot();
+        CompletableFuture<StateComparison> result = compare(1);
+
+        writeSnapshotFor(700);
+        assertThat(result).isNotDone();
+        assertThat(rig.node(1).digests.progress().orElseThrow().step())
+                .isEqualTo("waits for node 3, which writes its snapshot");
+
+        rig.run(Duration.ofSeconds(10));
+        assertThat(result)
+                .isCompletedWithValueMatching(
+                        found ->
+                                found.members()
+                                        .get(2)
+                                        .detail()
+                                        .equals(
+                                                "it makes no progress while it writes its snapshot"));
+        assertThat(rig.node(1).digests.progress()).isEmpty();
+        ofEngine.close();
+    }
+
+    @Test
+    void busyGroupIsComparedOnceASlowSnapshotIsOver() {
+        rig.interval = Duration.ZERO;
+        rig.with(new Count(), new Count(), new Count());
+        StateSnapshot ofEngine = rig.node(3).digests.stateMachine().prepareSnapshot();
+        rig.load(Duration.ofMillis(50), Duration.ofSeconds(100), "a");
+        CompletableFuture<StateComparison> result = compare(1);
+
+        writeSnapshotFor(60);
+        ofEngine.close();
+        rig.run(Duration.ofSeconds(10));
+
+        assertThat(result).isCompletedWithValueMatching(StateComparison::isEqual);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0, 1", "true, 1, 2"})
+    void repeatedRequestsJoinAComparisonUnlessAMemberHasGoneFurther(
+            boolean isFurther, long position, int reads) {
+        Count state = new Count();
+        rig.interval = Duration.ZERO;
+        rig.with(new Count(), state, new Count());
+        StateSnapshot ofEngine = rig.node(3).digests.stateMachine().prepareSnapshot();
+        CompletableFuture<StateComparison> first = compare(1);
+        rig.run(Duration.ofSeconds(1));
+        if (isFurther) {
+            // Only node 2 has applied the command when the requests come.
+            rig.node(1).isHung = true;
+            rig.node(3).isHung = true;
+            rig.decide("a");
+            rig.run(Duration.ofMillis(100));
+        }
+
+        List<CompletableFuture<StateComparison>> repeated = List.of(compare(1), compare(1));
+        rig.run(Duration.ofMillis(100));
+        ofEngine.close();
+        rig.run(MINUTE);
+
+        assertThat(first).isCompletedWithValueMatching(StateComparison::isEqual);
+        assertThat(repeated).allMatch(each -> each.isDone() && each.join().position() == position);
+        assertThat(state.opened).isEqualTo(reads);
+    }
+
     @Test
     void closingReleasesTheSnapshotAndFailsTheComparison() {
         Count state = new Count();

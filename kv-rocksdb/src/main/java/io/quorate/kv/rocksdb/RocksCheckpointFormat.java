@@ -1,6 +1,7 @@
 package io.quorate.kv.rocksdb;
 
 import io.quorate.api.CheckpointFormat;
+import io.quorate.api.support.Progress;
 import io.quorate.kv.KvSnapshotFormat;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -37,6 +38,7 @@ public final class RocksCheckpointFormat implements CheckpointFormat {
         for (Map.Entry<String, Path> file : files.entrySet()) {
             if (copied.contains(file.getKey()) && LiveFiles.isTable(file.getKey())) {
                 TableScrub.verify(file.getValue());
+                Progress.tick();
             }
         }
     }

@@ -6,6 +6,7 @@ import io.quorate.admin.service.Transfers;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
@@ -21,6 +22,7 @@ import io.quorate.server.config.NodeConfig;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
+import java.util.List;
 
 /** Sends backups of this node's state, in a cluster or standalone. */
 public final class Backups {
@@ -45,8 +47,16 @@ public final class Backups {
                         BackupOrigin.ofServer(config.cluster(), config.self()),
                         config.dataDirectory(),
                         engine,
-                        () -> group.database().readVersion(ReadMode.LINEARIZABLE),
+                        () ->
+                                group.database()
+                                        .readVersion(ReadMode.LINEARIZABLE)
+                                        .thenApply(version -> store.appliedPosition()),
                         store::view);
+    }
+
+    /** The backups that are being taken or sent. Never blocks. */
+    public List<OperationProgress> progress() {
+        return taker.progress();
     }
 
     void addTo(MethodTable table) {

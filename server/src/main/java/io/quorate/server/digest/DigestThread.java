@@ -1,26 +1,46 @@
 package io.quorate.server.digest;
 
+import io.quorate.api.OperationProgress;
+import io.quorate.api.support.Progress;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.DaemonThreads;
-import java.util.concurrent.Executor;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The thread that hashes states for {@link LatestDigests}. */
-public final class DigestThread implements Executor, NodeService {
+public final class DigestThread implements DigestWorker, NodeService {
+
+    /**
+     * What the threads of several replicas share, since each digest copies a history into the heap.
+     *
+     * @param work as for {@link Progress}
+     */
+    public record Turns(Semaphore free, AtomicLong work) {
+
+        public Turns(int atOnce) {
+            this(new Semaphore(atOnce, true), new AtomicLong());
+        }
+    }
+
     private final ExecutorService thread = DaemonThreads.whileNeeded("digests");
 
     private final Semaphore turns;
+    private final Progress progress;
 
     public DigestThread() {
-        this(new Semaphore(1));
+        this(new Turns(1));
     }
 
-    /**
-     * @param turns shared by several replicas, since each digest copies a history into the heap
-     */
-    public DigestThread(Semaphore turns) {
-        this.turns = turns;
+    public DigestThread(Turns turns) {
+        this.turns = turns.free;
+        this.progress = new Progress(OperationProgress.Kind.DIGEST, turns.work);
+    }
+
+    @Override
+    public Optional<OperationProgress> progress() {
+        return progress.read();
     }
 
     @Override
@@ -29,6 +49,7 @@ public final class DigestThread implements Executor, NodeService {
     }
 
     private void runInTurn(Runnable task) {
+        progress.awaitTurn();
         try {
             turns.acquire();
         } catch (InterruptedException stopped) {
@@ -38,8 +59,14 @@ public final class DigestThread implements Executor, NodeService {
             return;
         }
         try {
-            task.run();
+            progress.during(
+                    "hashes its state",
+                    () -> {
+                        task.run();
+                        return task;
+                    });
         } finally {
+            progress.end();
             turns.release();
         }
     }

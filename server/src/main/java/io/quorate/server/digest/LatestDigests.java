@@ -2,11 +2,16 @@ package io.quorate.server.digest;
 
 import com.google.protobuf.ByteString;
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.StateMachine;
+import io.quorate.kv.StateDigest;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.digest.DigestedStateMachine;
 import io.quorate.runtime.digest.IntervalDigests;
 import io.quorate.runtime.digest.RequestedDigests;
+import io.quorate.runtime.digest.SharedRun;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.v1.NodeInfo;
@@ -16,21 +21,27 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 
-/** The latest digests of this replica's state. A standalone node takes none. */
+/**
+ * The digests of this replica's state: on request, and at intervals unless the node is standalone.
+ */
 public final class LatestDigests implements NodeInfoPart {
 
     private static final long WAIT_MILLIS_MAX = 3_000;
 
     private final Optional<IntervalDigests> digests;
     private final RequestedDigests requested;
+    private final SharedRun<StateDigest> present;
+    private final DigestWorker worker;
     private final VersionedStore store;
     private final Scheduler scheduler;
 
     public LatestDigests(
-            NodeConfig config, VersionedStore store, Executor executor, Scheduler scheduler) {
-        this.requested = new RequestedDigests(store::view, executor);
+            NodeConfig config, VersionedStore store, DigestWorker worker, Scheduler scheduler) {
+        this.worker = worker;
+        this.present = new SharedRun<>(this::hashPresent);
+        this.requested = new RequestedDigests(store::view, worker);
         this.store = store;
         this.scheduler = scheduler;
         this.digests =
@@ -40,7 +51,7 @@ public final class LatestDigests implements NodeInfoPart {
                                 new IntervalDigests(
                                         config.digestInterval(),
                                         store::view,
-                                        executor,
+                                        worker,
                                         scheduler::nanoTime));
     }
 
@@ -52,6 +63,25 @@ public final class LatestDigests implements NodeInfoPart {
         return new DigestedStateMachine(
                 digests.isPresent() ? new DigestedStateMachine(machine, digests.get()) : machine,
                 requested);
+    }
+
+    /** The digest of a state with all that is applied now. Requests that overlap share the work. */
+    public CompletionStage<StateDigest> ofPresent() {
+        long applied = store.appliedPosition();
+        return present.request(running -> running.position() >= applied);
+    }
+
+    private CompletionStage<StateDigest> hashPresent() {
+        try {
+            return CompletableFuture.supplyAsync(store::digest, worker);
+        } catch (RejectedExecutionException e) {
+            throw new ConsensusException(new ConsensusError.Closed(), e);
+        }
+    }
+
+    /** Empty unless a digest is being computed. Never blocks. */
+    public Optional<OperationProgress> progress() {
+        return worker.progress();
     }
 
     /** The digest at a position; empty if this replica has passed it, or does not reach it soon. */

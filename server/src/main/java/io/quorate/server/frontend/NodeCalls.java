@@ -91,7 +91,7 @@ public final class NodeCalls {
                                 return CompletableFuture.completedStage(
                                         digestFields(position, requested.get(), true));
                             }
-                            return database.digest()
+                            return digests.ofPresent()
                                     .thenApply(
                                             now -> digestFields(now.position(), now.hash(), false));
                         });

@@ -34,7 +34,6 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 
 /** Opens the replicas of further namespaces, on the node's shared log, threads and ports. */
 @Singleton
@@ -53,7 +52,7 @@ final class ReplicaOpener {
     private final ReplicaPorts ports;
     private final PagePool pages;
     private final Executor rounds;
-    private final Semaphore digests = new Semaphore(DIGESTS_AT_ONCE, true);
+    private final DigestThread.Turns digests = new DigestThread.Turns(DIGESTS_AT_ONCE);
 
     ReplicaOpener(KvReplica ofDefault, LocalCatalog catalog, ReplicaPorts ports, PagePool pages) {
         this.ofDefault = ofDefault;

@@ -57,6 +57,7 @@ final class ReplicaClients {
                                                         new JoinPoints(
                                                                 engine, home.node().engines()))));
         this.backups = new Backups(home.config(), group.engine(), state.versions, group, sender);
+        status.all.add(new RunningOperations(group.engine(), state.digests, backups));
         NewcomerCheck newcomers =
                 new NewcomerCheck(
                         state.versions,

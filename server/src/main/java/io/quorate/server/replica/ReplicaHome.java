@@ -5,12 +5,12 @@ import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.meter.Durations;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.digest.DigestWorker;
 import io.quorate.server.lifecycle.Services;
 import io.quorate.server.thread.Readers;
 import io.quorate.server.thread.Scheduler;
 import io.quorate.server.users.UserScope;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 
 /**
  * One replica's place on its node.
@@ -43,7 +43,7 @@ public record ReplicaHome(
     /**
      * @param hashing computes digests, one at a time
      */
-    public record Threads(Scheduler scheduler, Readers readers, Executor hashing) {}
+    public record Threads(Scheduler scheduler, Readers readers, DigestWorker hashing) {}
 
     Scheduler scheduler() {
         return threads.scheduler();

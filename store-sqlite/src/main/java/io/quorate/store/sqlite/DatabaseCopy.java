@@ -2,6 +2,7 @@ package io.quorate.store.sqlite;
 
 import io.quorate.api.FileSnapshot;
 import io.quorate.api.support.DurableFiles;
+import io.quorate.api.support.Progress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.core.DB;
@@ -23,6 +25,7 @@ final class DatabaseCopy implements AutoCloseable {
 
     private static final String NAME = "database.sqlite";
     private static final int PAGES_PER_STEP = 4_096;
+    private static final int STEPS_PER_TICK = 10_000;
     private static final int BUSY_PAUSE_MILLIS = 100;
     private static final int BUSY_PAUSES_MAX = 100;
 
@@ -68,7 +71,7 @@ final class DatabaseCopy implements AutoCloseable {
                             .backup(
                                     "main",
                                     copy.path().toString(),
-                                    null,
+                                    (pagesLeft, pages) -> Progress.tick(),
                                     BUSY_PAUSE_MILLIS,
                                     BUSY_PAUSES_MAX,
                                     PAGES_PER_STEP);
@@ -109,6 +112,7 @@ final class DatabaseCopy implements AutoCloseable {
                         "the snapshot is at position " + found + ", not " + position);
             }
             Sql.run(connection, "PRAGMA ignore_check_constraints = true");
+            ProgressHandler.setHandler(connection, STEPS_PER_TICK, new Ticks());
             List<String> damage =
                     readsAll ? Sql.texts(connection, "PRAGMA quick_check(1)") : List.of("ok");
             if (!damage.equals(List.of("ok"))) {
@@ -123,6 +127,16 @@ final class DatabaseCopy implements AutoCloseable {
             DurableFiles.deleteTree(folder);
         } catch (IOException e) {
             // The next start deletes it.
+        }
+    }
+
+    /** Reports that the check of a copy goes on. */
+    private static final class Ticks extends ProgressHandler {
+
+        @Override
+        protected int progress() {
+            Progress.tick();
+            return 0;
         }
     }
 }

@@ -6,6 +6,7 @@ import static io.quorate.fuzz.Samples.VALUE;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.StateComparison;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
@@ -44,13 +45,19 @@ public final class DigestParsers {
                         1,
                         new DigestMessages.Answer(DigestMessages.Stage.DONE, 9, Optional.of(sample))
                                 .encode()),
-                Parts.prefixed(2, new DigestMessages.Report(1, comparison).encode()));
+                Parts.prefixed(2, new DigestMessages.Report(1, comparison).encode()),
+                Parts.prefixed(
+                        3,
+                        DigestMessages.encode(
+                                new OperationProgress(
+                                        OperationProgress.Kind.DIGEST, "hashes", 1, 2))));
     }
 
     private static Bytes rewrite(int kind, Bytes message) {
         return switch (kind) {
             case 0 -> DigestMessages.Request.decode(message).encode();
             case 1 -> DigestMessages.Answer.decode(message).encode();
+            case 3 -> DigestMessages.encode(DigestMessages.decodeProgress(message));
             default -> DigestMessages.Report.decode(message).encode();
         };
     }

@@ -7,7 +7,9 @@ import static io.quorate.races.Schedules.explore;
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.Echo;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.StateMachine;
+import io.quorate.api.support.Progress;
 import io.quorate.api.support.SpoolFolder;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
@@ -28,7 +30,12 @@ class DigestRaceTest {
                 () -> {
                     Echo state = new Echo();
                     QueuedLanes lanes = new QueuedLanes();
-                    StateReader reader = new StateReader(state, lanes, SpoolFolder.NONE);
+                    StateReader reader =
+                            new StateReader(
+                                    state,
+                                    lanes,
+                                    SpoolFolder.NONE,
+                                    new Progress(OperationProgress.Kind.DIGEST));
                     AtomicReference<CompletableFuture<?>> reading = new AtomicReference<>();
                     concurrently(
                             () -> reading.set(reader.read()),
@@ -52,7 +59,12 @@ class DigestRaceTest {
                 () -> {
                     Echo state = new Echo();
                     QueuedLanes lanes = new QueuedLanes();
-                    StateReader reader = new StateReader(state, lanes, SpoolFolder.NONE);
+                    StateReader reader =
+                            new StateReader(
+                                    state,
+                                    lanes,
+                                    SpoolFolder.NONE,
+                                    new Progress(OperationProgress.Kind.DIGEST));
                     Samples samples = new Samples(() -> 0, 0, true, reader, () -> 0);
                     StateMachine machine =
                             new ObservedStateMachine(

@@ -10,8 +10,10 @@ import io.quorate.api.Echo;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.Replicas;
 import io.quorate.api.support.DigestInterval;
+import io.quorate.api.support.Progress;
 import io.quorate.api.support.SpoolFolder;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
@@ -94,7 +96,12 @@ class DigestScheduleRaceTest {
     /** The leader of a group that may sleep, whose comparisons end at once. */
     private static final class World implements DigestSchedule.Comparisons {
         final QueuedLanes lanes = new QueuedLanes();
-        final StateReader reader = new StateReader(new Echo(), lanes, SpoolFolder.NONE);
+        final StateReader reader =
+                new StateReader(
+                        new Echo(),
+                        lanes,
+                        SpoolFolder.NONE,
+                        new Progress(OperationProgress.Kind.DIGEST));
         final Samples samples = new Samples(() -> 0, 0, true, reader, lanes::nanoTime);
         final DigestSchedule schedule =
                 new DigestSchedule(

@@ -7,8 +7,10 @@ import static io.quorate.races.Schedules.explore;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Echo;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.Replicas;
 import io.quorate.api.SnapshotInfo;
+import io.quorate.api.support.Progress;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.runtime.storage.Storages;
@@ -34,7 +36,8 @@ class SnapshotTakerRaceTest {
                                     Storages.inMemory().snapshots(0),
                                     lanes,
                                     new Host(lanes),
-                                    new Permits(1).new Holder());
+                                    new Permits(1).new Holder(),
+                                    new Progress(OperationProgress.Kind.SNAPSHOT));
                     CompletableFuture<Long> first = new CompletableFuture<>();
                     CompletableFuture<Long> second = new CompletableFuture<>();
                     first.thenRun(() -> taker.take(second));

@@ -1,0 +1,58 @@
+package io.quorate.api.support;
+
+import static io.quorate.api.OperationProgress.Kind.DIGEST;
+import static io.quorate.api.OperationProgress.Kind.SNAPSHOT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.OperationProgress;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class ProgressTest {
+
+    private final AtomicLong shared = new AtomicLong();
+    private final Progress progress = new Progress(SNAPSHOT, shared);
+
+    @Test
+    void bytesCountBeforeTheyLeaveABufferAndOnlyOnce() throws IOException {
+        progress.during(
+                "saves",
+                () -> {
+                    OutputStream inner = Progress.counted(OutputStream.nullOutputStream());
+                    OutputStream out = Progress.counted(new BufferedOutputStream(inner));
+                    out.write(new byte[3]);
+                    assertThat(progress.read().orElseThrow().bytes()).isEqualTo(3);
+                    out.flush();
+                    return out;
+                });
+        Progress.add(100);
+
+        assertThat(progress.read().orElseThrow().bytes()).isEqualTo(3);
+        progress.end();
+        assertThat(progress.read()).isEmpty();
+    }
+
+    @Test
+    void theWorkOfOthersCountsOnlyWhileItWaitsForItsTurn() {
+        progress.awaitTurn();
+        assertThat(advancesWithAnother()).isTrue();
+
+        progress.begin("hangs");
+        assertThat(advancesWithAnother()).isFalse();
+    }
+
+    private boolean advancesWithAnother() {
+        Optional<OperationProgress> before = progress.read();
+        return new Progress(DIGEST, shared)
+                .during(
+                        "hashes",
+                        () -> {
+                            Progress.add(1 << 16);
+                            return !progress.read().equals(before);
+                        });
+    }
+}
