@@ -2,6 +2,7 @@ package io.quorate.cli.backup;
 
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.Failure;
+import io.quorate.cli.command.NodeProgress;
 import io.quorate.cli.command.ProgressLine;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClientConfig;
@@ -29,12 +30,13 @@ public record LiveBackup(
         endpoints.requireSameCluster();
         int left = endpoints.target().endpoints().size();
         for (String endpoint : endpoints.target().endpoints()) {
-            // Divide the time so that each remaining node gets two shares: one for the backup to
-            // start, and one for a liveness check.
-            KvClientConfig config = endpoints.configForPart(2 * left--);
+            // Nodes that hang share the timeout. One that answers may take longer.
+            KvClientConfig config = endpoints.configForPart(left--);
             try (KvAdmin admin =
                     KvAdmin.create(namespace.map(config::inNamespace).orElse(config))) {
-                return save(admin, endpoint, file);
+                BackupInfo saved = save(admin, endpoint, file);
+                endpoints.restartTimeout();
+                return saved;
             } catch (KvClientException e) {
                 // If all nodes fail, report an error that a node returned rather than "no answer".
                 refusal = e.isUnanswered() ? refusal : e;
@@ -44,10 +46,18 @@ public record LiveBackup(
     }
 
     private BackupInfo save(KvAdmin admin, String endpoint, Path target) throws IOException {
-        try (BackupOutput output = new BackupOutput(target, out)) {
-            BackupDownload download = new BackupDownload(output, new ProgressLine(err, "bytes"));
+        try (BackupOutput output = new BackupOutput(target, out);
+                NodeProgress progress = new NodeProgress(endpoints, err)) {
+            BackupDownload download =
+                    new BackupDownload(output, new ProgressLine(err, "bytes").alsoInLogs());
             try {
-                admin.backup(endpoint, local, download);
+                admin.longOperations(endpoint, progress.patience())
+                        .backup(
+                                local,
+                                part -> {
+                                    progress.clear();
+                                    download.onPart(part);
+                                });
             } catch (KvClientException e) {
                 if (BackupOutput.isPipe(target) && download.hasBegun()) {
                     // A pipe cannot begin again with the next node.

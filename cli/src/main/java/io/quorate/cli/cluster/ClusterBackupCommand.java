@@ -4,6 +4,7 @@ import io.quorate.admin.json.Json;
 import io.quorate.cli.backup.BackupOutput;
 import io.quorate.cli.backup.LiveBackup;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.NodeProgress;
 import io.quorate.cli.command.Subcommands;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Warning;
@@ -27,6 +28,7 @@ import picocli.CommandLine.ScopeType;
             "Saves a consistent copy of a running cluster's state in a file.",
             "The node at the first endpoint sends it, or the next one that can. It includes every"
                     + " write that was acknowledged before.",
+            NodeProgress.HELP,
             "The subcommands are for the scheduled backups of the table [backup] in a config."
         },
         footer = {

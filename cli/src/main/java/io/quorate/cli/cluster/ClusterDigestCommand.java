@@ -6,6 +6,7 @@ import io.quorate.admin.json.Json;
 import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.cli.cluster.DigestRounds.Verdict;
 import io.quorate.cli.command.CommandRunner;
+import io.quorate.cli.command.NodeProgress;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.Terminal;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
@@ -29,9 +30,10 @@ import picocli.CommandLine.Command;
         name = "digest",
         description = {
             "Compares digests of the nodes' complete states, in every namespace unless --namespace names one.",
-            "The nodes take them at the same position of the log, also while clients write. Exit code 1 if states differ, or could not be compared, or if a namespace was left out."
+            "The nodes take them at the same position of the log, also while clients write. Exit code 1 if states differ, or could not be compared, or if a namespace was left out.",
+            NodeProgress.HELP
         },
-        footer = {"  quorate cluster digest", "  quorate cluster digest --timeout 60 --json"})
+        footer = {"  quorate cluster digest", "  quorate cluster digest --namespace shop --json"})
 final class ClusterDigestCommand extends ClusterCommand {
 
     private static final String EQUAL = "equal";
@@ -46,15 +48,15 @@ final class ClusterDigestCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        DigestRounds rounds = new DigestRounds(endpoints(), UnaryOperator.identity(), Map.of());
-        NodeReplies nodes = rounds.first();
+        NodeReplies nodes =
+                new DigestRounds(endpoints(), err(), UnaryOperator.identity(), Map.of()).run();
         Optional<StatusReply> compared =
                 nodes.replies().values().stream()
                         .filter(reply -> reply.getMemberDigestsCount() > 0)
-                        .min(Comparator.comparingLong(reply -> count(reply, NOT_COMPARED)));
+                        .findFirst();
         return compared.isPresent()
                 ? reportOfApplication(compared.get(), nodes)
-                : compareServers(rounds.after(nodes));
+                : compareServers(nodes);
     }
 
     private static long count(StatusReply reply, String verdict) {
@@ -132,7 +134,7 @@ final class ClusterDigestCommand extends ClusterCommand {
         for (NamespaceStatus namespace : scope.namespaces()) {
             all.put(
                     namespace.getEntry().getName(),
-                    DigestRounds.compare(endpoints(), namespace, first));
+                    DigestRounds.compare(endpoints(), err(), namespace, first));
         }
         Verdict worst =
                 all.values().stream()

@@ -27,7 +27,7 @@ final class ClusterExplainCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        NodeReplies nodes = NodeReplies.ask(endpoints().config(), false);
+        NodeReplies nodes = NodeReplies.ask(endpoints().config());
         Json result = new Json().put("nodes", nodes.toJson(ClusterExplainCommand::json));
         if (nodes.replies().isEmpty()) {
             return CommandRunner.failed(nodes.whyNoReply(), spec.commandLine(), result);

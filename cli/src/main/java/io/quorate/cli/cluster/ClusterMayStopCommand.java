@@ -99,7 +99,7 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
         List<Integer> stopping = numbers(nodes);
         Set<Integer> leavers = Set.copyOf(numbers(removed));
         Set<Integer> learners = Set.copyOf(numbers(demoted));
-        NodeReplies replies = NodeReplies.ask(endpoints().configForPart(2), false);
+        NodeReplies replies = NodeReplies.ask(endpoints().configForPart(2));
         StatusReply newest =
                 replies.replies().values().stream()
                         .max(Comparator.comparingLong(StatusReply::getDecided))

@@ -6,15 +6,15 @@ import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.admin.v1.ReplicaStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Failure;
+import io.quorate.cli.command.NodeProgress;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.client.KvAdmin;
-import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.client.LongOperations;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +31,8 @@ import picocli.CommandLine.Option;
         description = {
             "Makes nodes take snapshots of their state, so that older parts of their logs can"
                     + " be deleted.",
-            "It covers every namespace, unless --namespace names one. Exit code 1 if one of them could not, or was left out."
+            "It covers every namespace, unless --namespace names one. Exit code 1 if one of them could not, or was left out.",
+            NodeProgress.HELP
         },
         footer = {"  quorate cluster snapshot", "  quorate cluster snapshot --node 2 --json"})
 final class ClusterSnapshotCommand extends ClusterCommand {
@@ -79,7 +80,7 @@ final class ClusterSnapshotCommand extends ClusterCommand {
                 : ExitCode.DONE;
     }
 
-    /** Each namespace gets the whole timeout, so it does not wait for nodes that are down. */
+    /** Each node gets the whole timeout, so this does not wait for those that are down. */
     private List<Outcome> ofFurther(
             NamespaceStatus namespace, List<Member> members, Answer answer) {
         List<Member> asked = new ArrayList<>();
@@ -99,7 +100,6 @@ final class ClusterSnapshotCommand extends ClusterCommand {
                                 }
                             });
         }
-        endpoints().restartTimeout();
         outcomes.addAll(snapshots(asked, answer, namespace.getEntry().getName()));
         outcomes.sort(Comparator.comparing(Outcome::node));
         return outcomes;
@@ -118,31 +118,23 @@ final class ClusterSnapshotCommand extends ClusterCommand {
             outcomes.add(
                     route.endpoint().isEmpty()
                             ? new Outcome(member.id(), 0, NO_ADDRESS)
-                            : snapshot(
-                                    member.id(),
-                                    route,
-                                    namespace,
-                                    members.size() - outcomes.size()));
+                            : snapshot(member.id(), route, namespace));
         }
         return outcomes;
     }
 
-    private Outcome snapshot(NodeId id, NodeRoute route, String namespace, int callsLeft) {
-        KvClientConfig share = endpoints().configForShare(callsLeft);
-        KvClientConfig config = namespace.isEmpty() ? share : share.inNamespace(namespace);
-        try (KvAdmin admin = KvAdmin.create(route.in(config))) {
-            return namespace.isEmpty() || answersItself(id, route.in(config))
-                    ? new Outcome(id, admin.snapshotAt(route.endpoint()), "")
+    private Outcome snapshot(NodeId id, NodeRoute route, String namespace) {
+        KvClientConfig whole = endpoints().configAfresh();
+        KvClientConfig config = namespace.isEmpty() ? whole : whole.inNamespace(namespace);
+        try (KvAdmin admin = KvAdmin.create(route.in(config));
+                NodeProgress progress = new NodeProgress(endpoints(), err())) {
+            LongOperations node = admin.longOperations(route.endpoint(), progress.patience());
+            // A node whose replica does not run would relay the call.
+            return namespace.isEmpty() || node.status().getNode() == id.value()
+                    ? new Outcome(id, node.snapshot(), "")
                     : new Outcome(id, 0, NodeReplies.NO_REPLICA);
         } catch (RuntimeException e) {
             return new Outcome(id, 0, Failure.of(e).reason(endpoints().config(), route.endpoint()));
-        }
-    }
-
-    /** A node whose replica does not run would relay the call. */
-    private static boolean answersItself(NodeId id, KvClientConfig config) {
-        try (KvClient client = Endpoints.create(config)) {
-            return client.status(false).join().getNode() == id.value();
         }
     }
 

@@ -29,7 +29,7 @@ final class ClusterStatusCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        NodeReplies nodes = NodeReplies.ask(endpoints().config(), false);
+        NodeReplies nodes = NodeReplies.ask(endpoints().config());
         if (nodes.replies().isEmpty()) {
             throw nodes.whyNoReply();
         }

@@ -104,7 +104,7 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
         Deadline deadline = Deadline.after(timeout);
         Set<String> shown = new HashSet<>();
         while (true) {
-            NodeReplies nodes = NodeReplies.ask(statusConfig, false);
+            NodeReplies nodes = NodeReplies.ask(statusConfig);
             List<String> steps =
                     nodes.replies().values().stream()
                             .flatMap(node -> EngineText.progress(node, after.generation()).stream())

@@ -2,12 +2,18 @@ package io.quorate.cli.cluster;
 
 import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
+import io.quorate.admin.status.GroupStatus;
 import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.admin.v1.ReplicaStatus;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.NodeProgress;
 import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.client.LongOperations;
 import io.quorate.kv.v1.StatusReply;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +23,15 @@ import java.util.function.UnaryOperator;
 /**
  * Asks the replicas of one namespace for their digests, until those can be compared.
  *
+ * @param err shows the progress
  * @param scope directs a config to that namespace
  * @param silent the endpoints that are not asked, each with the reason
  */
 record DigestRounds(
-        Endpoints endpoints, UnaryOperator<KvClientConfig> scope, Map<String, String> silent) {
+        Endpoints endpoints,
+        PrintWriter err,
+        UnaryOperator<KvClientConfig> scope,
+        Map<String, String> silent) {
     private static final int ATTEMPTS_MAX = 5;
     private static final String UNASKED =
             "no known address leads to it; add its own to --endpoints";
@@ -30,11 +40,18 @@ record DigestRounds(
     private static final long SAMPLE_MILLIS = 250;
 
     /**
-     * Compares a further namespace, within a timeout of its own.
+     * From this much data on, finding out first whether the log grows costs less than a round in
+     * vain.
+     */
+    private static final long LARGE_BYTES = 256 << 20;
+
+    /**
+     * Compares a further namespace.
      *
      * @param cluster the replies for {@code default}
      */
-    static NodeReplies compare(Endpoints endpoints, NamespaceStatus namespace, NodeReplies cluster)
+    static NodeReplies compare(
+            Endpoints endpoints, PrintWriter err, NamespaceStatus namespace, NodeReplies cluster)
             throws InterruptedException {
         List<Integer> holders =
                 namespace.getReplicasList().stream()
@@ -55,15 +72,15 @@ record DigestRounds(
                                     cluster.failures(),
                                     endpoint -> holders.contains(cluster.nodeAt(endpoint)))));
         }
-        endpoints.restartTimeout();
         DigestRounds rounds =
                 new DigestRounds(
                         endpoints,
+                        err,
                         config ->
                                 CheckScope.at(config, reachable)
                                         .inNamespace(namespace.getEntry().getName()),
                         cluster.failures());
-        NodeReplies nodes = rounds.after(rounds.first());
+        NodeReplies nodes = rounds.run();
         // A replica that is being rebuilt is no member meanwhile.
         cluster.replies()
                 .forEach(
@@ -79,29 +96,45 @@ record DigestRounds(
         return nodes;
     }
 
-    NodeReplies first() {
-        return ask(true, 0);
-    }
-
-    /** One replica of an application compares all, so the others need not be asked. */
-    private NodeReplies ask(boolean digest, long position) {
-        try (StatusRound round = new StatusRound(scope.apply(endpoints.config()), digest)) {
-            return round.withoutRelays().without(silent).at(position).run();
+    NodeReplies run() throws InterruptedException {
+        KvClientConfig config = scope.apply(endpoints.configAfresh());
+        try (StatusRound round = new StatusRound(config);
+                NodeDigests digests = new NodeDigests(config, new NodeProgress(endpoints, err))) {
+            NodeReplies nodes = round.withoutRelays().without(silent).run();
+            return nodes.replies().values().stream().anyMatch(GroupStatus::isOfApplication)
+                    ? ofApplication(digests, nodes)
+                    : ofServers(digests, withMissingReplicas(nodes));
         }
     }
 
-    /** Repeats a round among servers while its verdict is open. */
-    NodeReplies after(NodeReplies first) throws InterruptedException {
-        NodeReplies nodes = first;
-        for (int attempts = 1;
-                attempts < ATTEMPTS_MAX && verdict(nodes) == Verdict.OPEN && endpoints.isTimeLeft();
-                attempts++) {
-            NodeReplies later = ask(true, positions(nodes) > 1 ? positionAhead(attempts) : 0);
-            // Keep the earlier replies if fewer nodes answered this time, as when the timeout was
-            // nearly used up.
-            nodes = later.replies().size() < nodes.replies().size() ? nodes : later;
+    /** One replica of an application compares all. One that knows a leader reaches the most. */
+    private static NodeReplies ofApplication(NodeDigests digests, NodeReplies nodes) {
+        List<Map.Entry<String, StatusReply>> candidates =
+                new ArrayList<>(nodes.replies().entrySet());
+        candidates.removeIf(each -> !GroupStatus.isOfApplication(each.getValue()));
+        candidates.sort(Comparator.comparing(each -> each.getValue().getLeader() == 0));
+        NodeReplies found = nodes.onlyFailures();
+        for (int next = 0; next < candidates.size() && found.replies().isEmpty(); next++) {
+            found.add(candidates.get(next).getKey(), candidates.get(next).getValue());
+            found = digests.at(0, found);
         }
-        return withMissingReplicas(nodes);
+        return found;
+    }
+
+    /** Repeats a round while the digests are of different positions. */
+    private static NodeReplies ofServers(NodeDigests digests, NodeReplies statuses)
+            throws InterruptedException {
+        boolean isCostly =
+                statuses.replies().size() > 1
+                        && statuses.replies().values().stream()
+                                .anyMatch(reply -> reply.getDataBytes() >= LARGE_BYTES);
+        NodeReplies nodes = isCostly ? ahead(digests, statuses, 1) : digests.at(0, statuses);
+        for (int attempt = 1;
+                attempt < ATTEMPTS_MAX && verdict(nodes) == Verdict.OPEN && positions(nodes) > 1;
+                attempt++) {
+            nodes = ahead(digests, nodes, attempt);
+        }
+        return nodes;
     }
 
     /** A node whose replica does not run relays the call, and so replies without an error. */
@@ -117,19 +150,27 @@ record DigestRounds(
         return nodes;
     }
 
-    /** A position that the log will reach soon, further ahead in each attempt; 0 if it rests. */
-    private long positionAhead(int attempt) throws InterruptedException {
-        long before = decided();
+    /**
+     * The digests at a position that the log will reach soon, further ahead in each attempt; at the
+     * present one if it rests.
+     */
+    private static NodeReplies ahead(NodeDigests digests, NodeReplies nodes, int attempt)
+            throws InterruptedException {
+        NodeReplies before = digests.ask(nodes, LongOperations::status);
         Thread.sleep(SAMPLE_MILLIS);
-        long now = decided();
-        return now > before ? now + (attempt + 1) * (now - before) : 0;
+        NodeReplies after = digests.ask(before, LongOperations::status);
+        long growth = decided(after) - decided(before);
+        if (growth <= 0) {
+            return digests.at(0, after);
+        }
+        // A running digest is of an older position, and a request behind it would hold its own
+        // view.
+        NodeReplies free = digests.ask(after, LongOperations::statusAfterDigests);
+        return digests.at(decided(free) + (attempt + 1) * growth, free);
     }
 
-    private long decided() {
-        return ask(false, 0).replies().values().stream()
-                .mapToLong(StatusReply::getDecided)
-                .max()
-                .orElse(0);
+    private static long decided(NodeReplies nodes) {
+        return nodes.replies().values().stream().mapToLong(StatusReply::getDecided).max().orElse(0);
     }
 
     /** What two digests must share to be comparable. */

@@ -4,6 +4,7 @@ import io.quorate.admin.json.Json;
 import io.quorate.admin.json.StoppedNodes;
 import io.quorate.admin.status.GroupStatus;
 import io.quorate.api.NodeId;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.cli.command.Failure;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -48,15 +50,31 @@ public record NodeReplies(
         return refusals.stream().findFirst().orElseGet(Failure::nobodyAnswers);
     }
 
-    /**
-     * Requests the status of all nodes.
-     *
-     * @param digest whether each must read its whole state for a digest
-     */
-    public static NodeReplies ask(KvClientConfig config, boolean digest) {
-        try (StatusRound round = new StatusRound(config, digest)) {
+    /** Requests the status of all nodes. */
+    public static NodeReplies ask(KvClientConfig config) {
+        try (StatusRound round = new StatusRound(config)) {
             return round.run();
         }
+    }
+
+    /**
+     * Finds out why a call failed, and returns an action that adds this reason to the replies.
+     * Blocks while it probes the node's port.
+     */
+    static Consumer<NodeReplies> diagnosed(KvClientConfig config, String route, Throwable failure) {
+        String reason = Failure.of(failure).reason(config, NodeRoute.parse(route).endpoint());
+        return nodes -> {
+            nodes.failures.put(route, reason);
+            if (FutureFailure.of(failure) instanceof KvClientException refusal
+                    && !refusal.isUnanswered()) {
+                nodes.refusals.add(refusal);
+            }
+        };
+    }
+
+    /** A copy without the replies. */
+    NodeReplies onlyFailures() {
+        return new NodeReplies(new TreeMap<>(), new TreeMap<>(failures), new ArrayList<>(refusals));
     }
 
     /**

@@ -8,6 +8,7 @@ import io.quorate.cli.command.EndedByShutdown;
 import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.JsonCommand;
+import io.quorate.cli.command.NodeProgress;
 import io.quorate.cli.command.Terminal;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.health.ClusterVerdict;
@@ -82,7 +83,8 @@ public final class StatusCommand extends JsonCommand {
     /** Requests the status of all nodes and prints it, preceded by {@code prefix}. */
     private int show(String prefix) {
         KvClientConfig config = digest ? endpoints.config() : endpoints.config(TIMEOUT);
-        NodeReplies nodes = NodeReplies.ask(config, digest);
+        NodeReplies statuses = NodeReplies.ask(config);
+        NodeReplies nodes = digest ? withDigests(statuses) : statuses;
         if (nodes.replies().isEmpty() && !watch) {
             return CommandRunner.failed(
                     nodes.whyNoReply(), spec.commandLine(), json() ? json(nodes) : new Json());
@@ -98,6 +100,13 @@ public final class StatusCommand extends JsonCommand {
             }
         }
         return nodes.isAnyUp() ? ExitCode.DONE : ExitCode.FAILED;
+    }
+
+    private NodeReplies withDigests(NodeReplies nodes) {
+        try (NodeDigests digests =
+                new NodeDigests(endpoints.configAfresh(), new NodeProgress(endpoints, err()))) {
+            return digests.at(0, nodes);
+        }
     }
 
     /** The verdict as JSON; a list of verdicts if the nodes belong to several clusters. */

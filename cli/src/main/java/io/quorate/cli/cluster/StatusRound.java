@@ -1,16 +1,12 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.api.HostPort;
-import io.quorate.api.support.FutureFailure;
 import io.quorate.api.support.HostLookups;
 import io.quorate.cli.command.BackgroundTasks;
-import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.SharedTimeout;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
-import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.kv.v1.StatusRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,7 +39,6 @@ final class StatusRound implements AutoCloseable {
     private static final Executor DIAGNOSES = BackgroundTasks.named("diagnose");
 
     private final KvClientConfig config;
-    private final StatusRequest.Builder request = StatusRequest.newBuilder();
     private boolean isRelayed = true;
     private final SharedTimeout time = new SharedTimeout();
     private final List<KvClient> clients = new ArrayList<>();
@@ -54,17 +49,8 @@ final class StatusRound implements AutoCloseable {
     private final Map<String, CompletableFuture<Consumer<NodeReplies>>> outcomes =
             new LinkedHashMap<>();
 
-    StatusRound(KvClientConfig config, boolean digest) {
+    StatusRound(KvClientConfig config) {
         this.config = config;
-        request.setDigest(digest);
-    }
-
-    /**
-     * Asks servers for their digests at a position that is still to come; 0 for the present one.
-     */
-    StatusRound at(long position) {
-        request.setDigestPosition(position);
-        return this;
     }
 
     /** Leaves out the members that only another member's admin port could ask. */
@@ -111,9 +97,7 @@ final class StatusRound implements AutoCloseable {
         Set<String> missed = nodes.missingMembers();
         missed.addAll(config.endpoints());
         nodes.failures().keySet().retainAll(missed);
-        if (!request.getDigest()
-                && !nodes.failures().isEmpty()
-                && System.nanoTime() - begin > FRESH.toNanos()) {
+        if (!nodes.failures().isEmpty() && System.nanoTime() - begin > FRESH.toNanos()) {
             nodes.renew(endpoint -> status(endpoint, () -> FRESH));
         }
         return nodes;
@@ -156,32 +140,18 @@ final class StatusRound implements AutoCloseable {
     private CompletableFuture<Consumer<NodeReplies>> call(String endpoint) {
         return status(endpoint, this::left)
                 .<Consumer<NodeReplies>>thenApply(reply -> nodes -> nodes.add(endpoint, reply))
-                .exceptionallyAsync(failure -> diagnosed(endpoint, failure), DIAGNOSES);
+                .exceptionallyAsync(
+                        failure -> NodeReplies.diagnosed(config, endpoint, failure), DIAGNOSES);
     }
 
     private CompletableFuture<StatusReply> status(String endpoint, Supplier<Duration> timeout) {
         try {
             KvClient client = KvClient.create(NodeRoute.parse(endpoint).in(config), timeout);
             clients.add(client);
-            return client.status(request.build());
+            return client.status(false);
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
-    }
-
-    /**
-     * Finds out why a call failed, and returns an action that adds this reason to the replies.
-     * Blocks while it probes the node's port.
-     */
-    private Consumer<NodeReplies> diagnosed(String endpoint, Throwable failure) {
-        String reason = Failure.of(failure).reason(config, NodeRoute.parse(endpoint).endpoint());
-        return nodes -> {
-            nodes.failures().put(endpoint, reason);
-            if (FutureFailure.of(failure) instanceof KvClientException refusal
-                    && !refusal.isUnanswered()) {
-                nodes.refusals().add(refusal);
-            }
-        };
     }
 
     private CompletableFuture<Void> allDone() {

@@ -11,6 +11,7 @@
  *       ManagedNodes} starts and stops those of a local cluster.
  *   <li>Whether nodes may stop: {@code ClusterMayStopCommand}, {@code StopVerdict}, {@code
  *       ReplicaLags}.
+ *   <li>Digests: {@code ClusterDigestCommand}, {@code DigestRounds}, {@code NodeDigests}.
  *   <li>The engine: {@code ClusterSwitchEngineCommand}, {@code EngineText}.
  *   <li>Backups: {@code ClusterBackupCommand}, {@code ArchiveCommand}, {@code
  *       ClusterRestoreCommand}.

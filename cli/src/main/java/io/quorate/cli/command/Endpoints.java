@@ -5,6 +5,7 @@ import io.quorate.cli.local.ClusterFolder;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.client.LongOperations;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -186,6 +187,11 @@ public final class Endpoints {
         return options.timeout().orElse(ConnectionOptions.DEFAULT_TIMEOUT);
     }
 
+    /** How long a snapshot, a digest or a backup may show no progress. */
+    Duration standstill() {
+        return options.timeout().orElse(LongOperations.STANDSTILL);
+    }
+
     /** Restarts the timeout, for a command that sends requests repeatedly. */
     public void restartTimeout() {
         effective().time.restart();
@@ -214,12 +220,10 @@ public final class Endpoints {
         return withTimeout(full, time.left(full.timeout()));
     }
 
-    /**
-     * A config for one of several calls, which share what remains of {@code --timeout} equally.
-     * Without that option, each call gets the whole default timeout.
-     */
-    public KvClientConfig configForShare(int calls) {
-        return configForPart(options.timeout().isEmpty() ? 1 : calls);
+    /** A config with the whole timeout, which begins again. For calls that may outlast it. */
+    public KvClientConfig configAfresh() {
+        restartTimeout();
+        return configWith(timeout());
     }
 
     /**

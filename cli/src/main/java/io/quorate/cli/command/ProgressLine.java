@@ -3,10 +3,11 @@ package io.quorate.cli.command;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Shows progress by redrawing one line on standard error. Prints nothing if that is a file or a
- * pipe.
+ * pipe, unless it is {@link #alsoInLogs}.
  */
 public final class ProgressLine {
 
@@ -14,6 +15,7 @@ public final class ProgressLine {
     public static final long UNKNOWN = -1;
 
     private static final long EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long LOGGED_EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final int BAR = 30;
 
     private final PrintWriter err;
@@ -24,6 +26,7 @@ public final class ProgressLine {
     private long firstDone = -1;
 
     private int width;
+    private boolean isLogged;
 
     /**
      * @param unit what is counted, in the plural, such as {@code bytes}
@@ -38,16 +41,30 @@ public final class ProgressLine {
         this.terminal = terminal;
     }
 
+    /** Makes this write a whole line every few seconds to a file or a pipe. */
+    public ProgressLine alsoInLogs() {
+        isLogged = true;
+        return this;
+    }
+
     /** Shows the progress, unless it was shown a moment ago. */
     public void update(long done, long all, String suffix) {
-        long now = System.nanoTime();
         if (firstDone < 0) {
             firstDone = done;
         }
+        update(() -> line(done, all, System.nanoTime() - beginNanos, suffix));
+    }
+
+    /** As {@link #update(long, long, String)}, with the caller's own text. */
+    void update(Supplier<String> text) {
+        long now = System.nanoTime();
         if (terminal && now - shownNanos >= EVERY_NANOS) {
             shownNanos = now;
-
-            show(line(done, all, now - beginNanos, suffix));
+            show(text.get());
+        } else if (!terminal && isLogged && now - shownNanos >= LOGGED_EVERY_NANOS) {
+            shownNanos = now;
+            err.println(text.get());
+            err.flush();
         }
     }
 
@@ -90,6 +107,7 @@ public final class ProgressLine {
     public void clear() {
         if (width > 0) {
             err.print("\r" + " ".repeat(width) + "\r");
+            err.flush();
             width = 0;
         }
     }

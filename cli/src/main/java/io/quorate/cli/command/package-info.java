@@ -10,8 +10,8 @@
  *       {@code Credentials} chooses the token and the TLS files, and {@code ConnectionDiagnosis}
  *       explains why no node answers.
  *   <li>Output: {@link StandardOutput}, {@link ByteText}, {@link Table}, {@link Amount}, {@link
- *       ProgressLine}, {@link Colour}, {@link Confirmation}. {@link HelpText} is the layout of
- *       help.
+ *       ProgressLine}, {@link NodeProgress}, {@link Colour}, {@link Confirmation}. {@link HelpText}
+ *       is the layout of help.
  *   <li>Errors and exit codes: {@link Failure}, {@link UsageException}, {@link ExitCode}, {@link
  *       Warning}.
  * </ul>

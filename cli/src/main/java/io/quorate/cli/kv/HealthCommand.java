@@ -46,7 +46,7 @@ final class HealthCommand extends KvSubcommand {
         ClusterHealthReply reply = kv.request(HealthCommand::health);
         // The leader only knows which nodes are up. Other problems, such as a full disk, are in
         // each node's own status.
-        ClusterVerdict verdict = NodeReplies.ask(kv.config(), false).verdict();
+        ClusterVerdict verdict = NodeReplies.ask(kv.config()).verdict();
         String health = verdict.state().health();
         if (kv.json()) {
             List<Json> members = new ArrayList<>();

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 final class Application implements AutoCloseable {
 
     private static final int NODES_MAX = 4;
-    private static final Map<String, String> SMALL_SEGMENTS = Map.of("segment_bytes", "1MiB");
+    static final Map<String, String> SMALL_SEGMENTS = Map.of("segment_bytes", "1MiB");
 
     private final Path folder;
     private final List<Integer> ports;

@@ -2,7 +2,6 @@ package io.quorate.kv.client;
 
 import com.google.protobuf.ByteString;
 import io.quorate.admin.v1.BackupPart;
-import io.quorate.admin.v1.BackupRequest;
 import io.quorate.admin.v1.ChangeEngineRequest;
 import io.quorate.admin.v1.ChangeMembersReply;
 import io.quorate.admin.v1.ChangeMembersRequest;
@@ -12,8 +11,6 @@ import io.quorate.admin.v1.GetUsersRequest;
 import io.quorate.admin.v1.LoginRequest;
 import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
-import io.quorate.admin.v1.TakeSnapshotReply;
-import io.quorate.admin.v1.TakeSnapshotRequest;
 import io.quorate.admin.v1.TransferLeadershipReply;
 import io.quorate.admin.v1.TransferLeadershipRequest;
 import io.quorate.admin.v1.UserTable;
@@ -24,13 +21,12 @@ import io.quorate.api.NodeId;
 import io.quorate.api.support.TypedText;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.OutcomeUnknownException;
-import io.quorate.kv.protocol.BlockingSink;
-import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvToken;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -394,12 +390,28 @@ public final class KvAdmin implements AutoCloseable {
         return calls.write(KvMethod.SET_USERS, table, calls.deadline()).getRevision();
     }
 
-    /** Makes the node at an endpoint take a snapshot, and returns the snapshot's log position. */
+    /**
+     * Makes the node at an endpoint take a snapshot, and returns the snapshot's log position. It
+     * waits for as long as the node makes progress, and gives up after a minute without any, or
+     * after the timeout if that is longer.
+     */
     public long snapshotAt(String endpoint) {
-        TakeSnapshotReply reply =
-                calls.callNode(
-                        endpoint, KvMethod.TAKE_SNAPSHOT, TakeSnapshotRequest.getDefaultInstance());
-        return reply.getPosition();
+        return longOperations(endpoint).snapshot();
+    }
+
+    private LongOperations longOperations(String endpoint) {
+        Duration standstill = Collections.max(List.of(LongOperations.STANDSTILL, calls.timeout()));
+        return longOperations(
+                endpoint, new LongOperations.Patience(standstill, (node, operation) -> {}));
+    }
+
+    /**
+     * The long calls to the node at an endpoint. They end when this client is closed. Internal.
+     *
+     * @hidden
+     */
+    public LongOperations longOperations(String endpoint, LongOperations.Patience patience) {
+        return new LongOperations(calls, endpoint, patience);
     }
 
     /**
@@ -453,8 +465,8 @@ public final class KvAdmin implements AutoCloseable {
 
     /**
      * Streams a node's complete state to a receiver. The data is complete only when this method
-     * returns. A node may need a long time to start sending; the client keeps waiting as long as
-     * the node answers other calls within the timeout.
+     * returns. A node may need a long time to start sending; the client waits as in {@link
+     * #snapshotAt}.
      *
      * @param local true for the state that the node currently has; false for a state that includes
      *     every write acknowledged before this call
@@ -462,22 +474,7 @@ public final class KvAdmin implements AutoCloseable {
      * @throws KvClientException if the node refuses, or the transfer is interrupted
      */
     public void backup(String endpoint, boolean local, BackupReceiver receiver) throws IOException {
-        BackupRequest request = BackupRequest.newBuilder().setLocal(local).build();
-        try (BlockingSink<BackupPart> parts = new BlockingSink<>()) {
-            parts.open(calls.connection(endpoint), KvMethod.BACKUP, request);
-            // Throws if the node has stopped responding.
-            Runnable requireAnswer = () -> membersAt(endpoint);
-            Optional<BackupPart> part = parts.next(calls.timeout(), requireAnswer);
-            while (part.isPresent()) {
-                receiver.onPart(part.get());
-                part = parts.next(calls.timeout(), requireAnswer);
-            }
-        } catch (KvFailure failure) {
-            throw AdminCalls.exception(endpoint, request, failure);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Calls.closedException();
-        }
+        longOperations(endpoint).backup(local, receiver);
     }
 
     @Override

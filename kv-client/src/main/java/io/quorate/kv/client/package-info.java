@@ -17,7 +17,9 @@
  * <p>Inside, {@code Calls} starts a {@code RetryingCall} for each call, by the rules of its {@code
  * CallKind}. {@code Routes} chooses the node, and when to try another, and {@code Caller} stands
  * for the user who may give up on a write. {@code TransactionLoop} retries after conflicts, {@code
- * ScanPages} fetches a scan's pages, and {@code WatchStream} a watch's events.
+ * ScanPages} fetches a scan's pages, and {@code WatchStream} a watch's events. {@code
+ * LongOperations} waits for snapshots, digests and backups, while its {@code ProgressWatch} sees
+ * them advance.
  */
 @NullMarked
 package io.quorate.kv.client;

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +34,12 @@ public abstract class FlippingKvStoreProvider implements KvStoreProvider {
 
     /** The folders of nodes whose store will corrupt one value. */
     static final Set<String> ERRING = ConcurrentHashMap.newKeySet();
+
+    /**
+     * What the store of a node runs after each digest, before it returns that; by the node's
+     * folder.
+     */
+    static final Map<String, Runnable> AFTER_DIGEST = new ConcurrentHashMap<>();
 
     private final String kind;
 
@@ -147,7 +154,9 @@ public abstract class FlippingKvStoreProvider implements KvStoreProvider {
 
         @Override
         public StateDigest digest() {
-            return real.digest();
+            StateDigest digest = real.digest();
+            AFTER_DIGEST.getOrDefault(node, () -> {}).run();
+            return digest;
         }
 
         @Override

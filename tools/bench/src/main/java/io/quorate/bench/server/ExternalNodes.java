@@ -49,7 +49,7 @@ record ExternalNodes(Map<String, StatusReply> statuses) {
      * @throws IllegalStateException if no node takes part in the cluster
      */
     static ExternalNodes find(KvClientConfig config, String clusterOptions) {
-        NodeReplies found = NodeReplies.ask(config, false);
+        NodeReplies found = NodeReplies.ask(config);
         if (found.replies().isEmpty()) {
             throw Failure.nobodyAnswers();
         }
