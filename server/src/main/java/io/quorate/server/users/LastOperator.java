@@ -21,6 +21,8 @@ import java.util.Optional;
  */
 record LastOperator(Optional<Users> file, boolean takesCertificates, Instant now) {
 
+    private static final Instant END_OF_TIME = Instant.ofEpochMilli(Long.MAX_VALUE);
+
     static LastOperator at(NodeCredentials node) {
         return new LastOperator(
                 node.users().map(UsersFile::get),
@@ -29,25 +31,33 @@ record LastOperator(Optional<Users> file, boolean takesCertificates, Instant now
     }
 
     /**
-     * A table that had no admin may change, since its confined admins still manage their users.
+     * A table that had no admin may change, since its confined admins still manage their users. One
+     * whose admins had only expiring tokens may renew them.
      *
-     * @throws KvFailure if the change takes away the last admin among the operators
+     * @throws KvFailure if the change takes away the last admin among the operators, now or when a
+     *     token expires
      */
     void requireKept(UserTable before, UserTable after) {
-        if (hasAdmin(before) && !hasAdmin(after)) {
+        if (hasAdmin(before, now) && !hasAdmin(after, now)) {
             throw KvFailure.answer(
                     KvErrorCode.INVALID_OPERATION,
                     "this change would leave no operator who can log in and administer the cluster; first add one, as by 'quorate user add NAME --role admin' or 'ACL SETUSER NAME on >PASSWORD ~* &* +@all'",
                     false);
         }
+        if (hasAdmin(before, END_OF_TIME) && !hasAdmin(after, END_OF_TIME)) {
+            throw KvFailure.answer(
+                    KvErrorCode.INVALID_OPERATION,
+                    "this change would leave no operator who can administer the cluster once the admins' tokens have expired; first give an admin a password, or a token without --days",
+                    false);
+        }
     }
 
-    private boolean hasAdmin(UserTable table) {
-        return file.filter(users -> users.hasAdmin(now)).isPresent()
-                || Operators.admins(table).stream().anyMatch(user -> canLogIn(user, table));
+    private boolean hasAdmin(UserTable table, Instant time) {
+        return file.filter(users -> users.hasAdmin(time)).isPresent()
+                || Operators.admins(table).stream().anyMatch(user -> canLogIn(user, table, time));
     }
 
-    private boolean canLogIn(StoredUser user, UserTable table) {
+    private boolean canLogIn(StoredUser user, UserTable table, Instant time) {
         boolean isRefused =
                 user.getName().equals(AccessControl.DEFAULT_USER)
                         && (file.isPresent() || table.getLoginRequired());
@@ -58,6 +68,6 @@ record LastOperator(Optional<Users> file, boolean takesCertificates, Instant now
                         .anyMatch(
                                 token ->
                                         token.getUntilMillis() == 0
-                                                || now.toEpochMilli() < token.getUntilMillis());
+                                                || time.toEpochMilli() < token.getUntilMillis());
     }
 }

@@ -56,7 +56,7 @@ class LastOperatorTest {
 
     @Test
     void anAdminNeedsAWayToLogIn() {
-        assertThat(allows(closedWith(admin(1_001)))).isTrue();
+        assertThat(allows(closedWith(admin(0)))).isTrue();
         assertThat(allows(closedWith(admin(1_000)))).isFalse();
         assertThat(allows(closedWith(admin(0).clearSecrets()))).isFalse();
 
@@ -65,6 +65,15 @@ class LastOperatorTest {
         assertThat(allows(byCertificate)).isFalse();
         guard = new LastOperator(Optional.empty(), true, NOW);
         assertThat(allows(byCertificate)).isTrue();
+    }
+
+    @Test
+    void aTokenThatWillExpireReplacesOnlyAnotherSuch() {
+        assertThat(allows(closedWith(admin(1_001)))).isFalse();
+
+        before = closedWith(admin(1_001)).build();
+        assertThat(allows(closedWith(admin(2_000)))).isTrue();
+        assertThat(allows(closedWith(admin(1_000)))).isFalse();
     }
 
     @Test
@@ -78,14 +87,24 @@ class LastOperatorTest {
     @Test
     void aUsersFileCountsIfItHasAnAdmin(@TempDir Path directory) throws IOException {
         before = closedWith(admin(0)).build();
-        guard = new LastOperator(fileWith(Role.ADMIN, directory), false, NOW);
+        guard = new LastOperator(fileWith(Role.ADMIN, Optional.empty(), directory), false, NOW);
         assertThat(allows(UserTable.newBuilder())).isTrue();
-        guard = new LastOperator(fileWith(Role.NODE, directory), false, NOW);
+        guard = new LastOperator(fileWith(Role.NODE, Optional.empty(), directory), false, NOW);
+        assertThat(allows(UserTable.newBuilder())).isFalse();
+        guard =
+                new LastOperator(
+                        fileWith(
+                                Role.ADMIN,
+                                Optional.of(Instant.ofEpochSecond(1_000_000)),
+                                directory),
+                        false,
+                        NOW);
         assertThat(allows(UserTable.newBuilder())).isFalse();
     }
 
-    private static Optional<Users> fileWith(Role role, Path directory) throws IOException {
-        String line = UsersText.line(TokenText.make("filed"), role, Optional.empty());
+    private static Optional<Users> fileWith(Role role, Optional<Instant> until, Path directory)
+            throws IOException {
+        String line = UsersText.line(TokenText.make("filed"), role, until);
         return Optional.of(
                 UsersFile.open(Files.writeString(directory.resolve("users"), line)).get());
     }
