@@ -121,16 +121,21 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
                         members(cluster, NodeVerdict::votes), Sets.union(leavers, learners));
         // A node with a stalled disk may apply what the others decide, but helps to decide nothing.
         Set<Integer> stalled = members(cluster, ClusterMayStopCommand::hasStalledDisk);
+        Set<Integer> full = members(cluster, NodeVerdict::diskFull);
         RunningQuorum ofDefault =
                 new RunningQuorum(NamespaceRouter.DEFAULT, newest.getQuorum(), voters, up);
-        lags.look(ofDefault, newest.getDecided(), lagsOf(cluster, stalled));
+        lags.look(
+                ofDefault,
+                newest.getDecided(),
+                lagsOf(cluster, Sets.union(stalled, fullIn(ofDefault, full))));
         List<RunningQuorum> quorums = new ArrayList<>(List.of(ofDefault));
         for (NamespaceStatus namespace : furtherNamespaces()) {
             RunningQuorum quorum = RunningQuorum.of(namespace);
+            Set<Integer> unable = Sets.union(stalled, fullIn(quorum, full));
             lags.look(
                     quorum,
                     furthest(namespace),
-                    lagsOf(namespace, Sets.difference(stalled, leavers)));
+                    lagsOf(namespace, Sets.difference(unable, leavers)));
             // A drain gives each replica of a leaver to a node that runs.
             quorums.add(quorum.withRunning(leavers));
         }
@@ -147,20 +152,25 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
         }
     }
 
+    /** A full disk helps to store no write. Where none is stored anyway, it still helps to read. */
+    private static Set<Integer> fullIn(RunningQuorum quorum, Set<Integer> full) {
+        return quorum.without(full).holds() ? full : Set.of();
+    }
+
     private static boolean hasStalledDisk(NodeVerdict node) {
         return node.concerns().stream()
                 .anyMatch(concern -> concern.kind().equals(ConcernKind.DISK_STALLED.word()));
     }
 
-    private static Map<Integer, Long> lagsOf(ClusterVerdict cluster, Set<Integer> stalled) {
+    private static Map<Integer, Long> lagsOf(ClusterVerdict cluster, Set<Integer> unable) {
         return cluster.nodes().stream()
-                .filter(node -> node.lag().isPresent() && !stalled.contains(node.node()))
+                .filter(node -> node.lag().isPresent() && !unable.contains(node.node()))
                 .collect(Collectors.toMap(NodeVerdict::node, node -> node.lag().getAsLong()));
     }
 
-    private static Map<Integer, Long> lagsOf(NamespaceStatus namespace, Set<Integer> stalled) {
+    private static Map<Integer, Long> lagsOf(NamespaceStatus namespace, Set<Integer> unable) {
         return namespace.getReplicasList().stream()
-                .filter(replica -> replica.hasLag() && !stalled.contains(replica.getNode()))
+                .filter(replica -> replica.hasLag() && !unable.contains(replica.getNode()))
                 .collect(Collectors.toMap(ReplicaStatus::getNode, ReplicaStatus::getLag));
     }
 

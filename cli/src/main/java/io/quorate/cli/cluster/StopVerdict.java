@@ -22,7 +22,7 @@ record StopVerdict(List<String> refusals, List<String> warnings) {
         for (RunningQuorum quorum : quorums) {
             Set<Integer> stopping = Sets.intersection(quorum.running(), nodes);
             Set<Integer> behind = Sets.difference(lags.behindIn(quorum.namespace()), stopping);
-            if (without(quorum, behind).needs(stopping)) {
+            if (quorum.without(behind).needs(stopping)) {
                 refusals.add(need(quorum, stopping, behind));
             }
         }
@@ -48,7 +48,7 @@ record StopVerdict(List<String> refusals, List<String> warnings) {
                 behind.remove(node);
                 if (down.contains(node)) {
                     quorum = quorum.withRunning(one);
-                } else if (without(quorum, behind).needs(one)) {
+                } else if (quorum.without(behind).needs(one)) {
                     boolean isAvoidable =
                             quorum.holds() && !quorum.withRunning(quorum.voters()).needs(one);
                     (isAvoidable ? refusals : warnings).add(need(quorum, one, behind));
@@ -56,14 +56,6 @@ record StopVerdict(List<String> refusals, List<String> warnings) {
             }
         }
         return new StopVerdict(refusals, warnings);
-    }
-
-    private static RunningQuorum without(RunningQuorum quorum, Set<Integer> behind) {
-        return new RunningQuorum(
-                quorum.namespace(),
-                quorum.rule(),
-                quorum.voters(),
-                Sets.difference(quorum.running(), behind));
     }
 
     private static String need(RunningQuorum quorum, Set<Integer> nodes, Set<Integer> behind) {
@@ -74,7 +66,7 @@ record StopVerdict(List<String> refusals, List<String> warnings) {
                         quorum.text(),
                         behind.isEmpty()
                                 ? ""
-                                : "; these have not caught up, or their disks have stalled: "
+                                : "; these have not caught up, or their disks are stalled or full: "
                                         + new TreeSet<>(behind));
     }
 }

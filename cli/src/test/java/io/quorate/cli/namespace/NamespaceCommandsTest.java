@@ -109,6 +109,18 @@ class NamespaceCommandsTest {
     }
 
     @Test
+    void aNodeMayNotStopIfTheQuorumOfANamespaceNeedsEveryVoter() throws IOException {
+        start(3);
+        new TestNamespaces(nodes).create("shop", "raft", 1, 2, 3);
+        TestNodes.await(() -> run("cluster may-stop 2").exit() == 0);
+
+        done("cluster switch-engine paxos --namespace shop --set quorum=simple:3,2");
+
+        TestNodes.await(() -> run("cluster may-stop 2").out().contains("the quorum simple:3,2"));
+        done("cluster may-stop 3 2 1 --in-turn");
+    }
+
+    @Test
     void aNodeMayStopOrLeaveOnlyIfAllItsNamespacesCanSpareIt() throws IOException {
         start(5);
         new TestNamespaces(nodes).create("shop", "raft", 1, 2, 3);

@@ -202,6 +202,11 @@ public final class NestedNode implements AutoCloseable {
         return parts.peers().isAlive(other);
     }
 
+    /** Whether records of any group wait for a sync. */
+    public boolean awaitsSync() {
+        return parts.storage().awaitsSync();
+    }
+
     public LogMark logMark() {
         return LogMark.of(parts.storage());
     }

@@ -150,6 +150,11 @@ final class CommitLane {
         return batches;
     }
 
+    /** Whether records are queued, or being written. */
+    synchronized boolean isBusy() {
+        return scheduled;
+    }
+
     private void run() {
         try {
             commitOne();

@@ -277,6 +277,15 @@ public final class SharedStorage implements AutoCloseable {
         return wal.lane().batches();
     }
 
+    /**
+     * Whether records of any log wait for a sync. Never blocks. Internal.
+     *
+     * @hidden
+     */
+    public boolean awaitsSync() {
+        return wal.lane().isBusy();
+    }
+
     private ConsensusException failed(String what, IOException e) {
         return new ConsensusException(
                 new ConsensusError.StorageFailed(

@@ -70,7 +70,8 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
 
     private static final long HANDOVER_SECONDS_MAX = 2;
 
-    private record Running(NestedNode node, HostedReplicas replicas, ReplicaMover mover) {}
+    private record Running(
+            NestedNode node, HostedReplicas replicas, ReplicaMover mover, LogStall stall) {}
 
     private final ReplicaOpener opener;
     private final NodeConfig config;
@@ -170,6 +171,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
             return blocking(() -> restartAfter(failure.get().asException()));
         }
         now.node().setWitnesses(plan.nodes());
+        now.stall().look(now.node().logMark().writes(), now.node().awaitsSync());
         if (!isConfirmed) {
             return blocking(() -> confirm(now.node()));
         }
@@ -237,7 +239,8 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
                             node,
                             replicas,
                             new ReplicaMover(
-                                    node, plan, observer.apply(replicas), scheduler::nanoTime));
+                                    node, plan, observer.apply(replicas), scheduler::nanoTime),
+                            new LogStall(config.self(), scheduler::nanoTime));
             startedNanos = scheduler.nanoTime();
         } catch (IOException | RuntimeException e) {
             node.close();
@@ -296,6 +299,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
 
     @Override
     public void addTo(StatusReply.Builder status) {
+        Optional.ofNullable(running).ifPresent(now -> now.stall().addTo(status));
         NamespaceLog state = reports.ownLog();
         if (!state.equals(SOUND)) {
             StatusPart.concern(

@@ -1,9 +1,11 @@
 package io.quorate.server.namespace;
 
+import com.google.common.collect.Maps;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.ReplicaState;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
+import io.quorate.kv.program.Programs;
 import io.quorate.kv.protocol.meter.RequestOutcome;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.SwitchableEngine;
@@ -53,12 +55,21 @@ record OpenReplica(
                         status.failure().isEmpty()
                                 && status.membership().voters().contains(status.node()))
                 .setAsleep(hosted.isAsleep())
+                .setQuorum(replica.engine().quorum())
+                .putAllPrograms(programs())
                 .setEngine(
                         replica.consensus()
                                 .switchable()
                                 .flatMap(SwitchableEngine::generation)
                                 .map(Generation::engine)
                                 .orElse(""));
+    }
+
+    private Map<String, Integer> programs() {
+        return Maps.transformValues(
+                Maps.filterKeys(
+                        replica.versions().programs().used(), name -> !Programs.isReserved(name)),
+                use -> use.program().version());
     }
 
     /** Why this node's programs do not suffice for the replica; empty if they do. */

@@ -5,10 +5,12 @@ import com.google.common.collect.Sets;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.admin.v1.NamespaceStatus;
+import io.quorate.admin.v1.ReplicaState;
 import io.quorate.admin.v1.ReplicaStatus;
 import io.quorate.api.NodeId;
 import io.quorate.api.QuorumRule;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -32,7 +34,7 @@ public record RunningQuorum(
     public static RunningQuorum of(NamespaceStatus status) {
         return new RunningQuorum(
                 status.getEntry().getName(),
-                QuorumRule.MAJORITY,
+                ruleOf(status),
                 nodes(status, replica -> isVoter(replica, status.getEntry())),
                 nodes(status, replica -> replica.getUp() && replica.getState().getVotes()));
     }
@@ -48,6 +50,16 @@ public record RunningQuorum(
     /** Whether a namespace is neither being created nor deleted. */
     public static boolean shouldServe(NamespaceStatus status) {
         return status.getEntry().getReady() && !status.getEntry().getEnding();
+    }
+
+    /** That of the furthest replica, since a change of engine may change it. */
+    private static String ruleOf(NamespaceStatus status) {
+        return status.getReplicasList().stream()
+                .map(ReplicaStatus::getState)
+                .filter(state -> !state.getQuorum().isEmpty())
+                .max(Comparator.comparingLong(ReplicaState::getApplied))
+                .map(ReplicaState::getQuorum)
+                .orElse(QuorumRule.MAJORITY);
     }
 
     private static Set<Integer> nodes(NamespaceStatus status, Predicate<ReplicaStatus> which) {
@@ -83,9 +95,7 @@ public record RunningQuorum(
 
     /** Whether any of these nodes is a voter, and the others that run are no quorum. */
     public boolean needs(Set<Integer> nodes) {
-        return !Collections.disjoint(voters, nodes)
-                && !new RunningQuorum(namespace, rule, voters, Sets.difference(running, nodes))
-                        .holds();
+        return !Collections.disjoint(voters, nodes) && !without(nodes).holds();
     }
 
     /** As it will be once these nodes run. */
@@ -93,11 +103,19 @@ public record RunningQuorum(
         return new RunningQuorum(namespace, rule, voters, Sets.union(running, nodes));
     }
 
+    /** As it would be if these nodes did not run. */
+    public RunningQuorum without(Set<Integer> nodes) {
+        return new RunningQuorum(namespace, rule, voters, Sets.difference(running, nodes));
+    }
+
     /** The figures, as a clause about the namespace. */
     public String text() {
         Set<Integer> missing = Sets.difference(voters, running);
         return "its voters are "
                 + voters
+                + (rule.equals(QuorumRule.MAJORITY) || rule.isEmpty()
+                        ? ""
+                        : " with the quorum " + rule)
                 + (missing.isEmpty() ? "" : ", of which these do not run: " + missing);
     }
 }
