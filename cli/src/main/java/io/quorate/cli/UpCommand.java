@@ -39,8 +39,8 @@ import picocli.CommandLine.Option;
         name = "up",
         description = {
             "Starts the nodes of a cluster as background processes of this machine, and"
-                    + " waits until all of them serve. If a node fails to start, the others keep "
-                    + "running, and the exit code is 1.",
+                    + " waits until all of them serve the namespace default. If a node fails to start,"
+                    + " the others keep running, and the exit code is 1.",
             "Creates the folder if it is missing, as 'quorate init' does. Running nodes"
                     + " are left alone. For each node that it restarts, it reports why the node "
                     + "had exited."

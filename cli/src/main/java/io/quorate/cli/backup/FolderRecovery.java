@@ -44,8 +44,9 @@ public final class FolderRecovery {
      *
      * @param file the backup that the new cluster begins with
      * @param cluster the new name
+     * @param leftOut the namespaces that it has without their data
      */
-    public record Result(Path file, BackupInfo info, ClusterId cluster) {}
+    public record Result(Path file, BackupInfo info, ClusterId cluster, List<String> leftOut) {}
 
     public FolderRecovery(ClusterFolder folder, Consumer<String> notices) {
         this.folder = folder;
@@ -104,7 +105,7 @@ public final class FolderRecovery {
         plan.warning().ifPresent(notices);
         Path kept = unusedName(info.cluster() + "-" + info.position());
         DurableFiles.move(file, kept);
-        return new Result(kept, info, name());
+        return new Result(kept, info, name(), plan.leftOut());
     }
 
     private void commit(Path file, ClusterId newName, List<NodeId> sources) throws IOException {

@@ -75,13 +75,17 @@ public record RestorePlan(
         return files;
     }
 
-    /** Names the namespaces that do not come back, if there are any. */
+    /** The namespaces that do not come back. */
+    public List<String> leftOut() {
+        return catalog.getNamespacesList().stream()
+                .map(Namespace::getName)
+                .filter(name -> !states.containsKey(name))
+                .toList();
+    }
+
+    /** Names them, if there are any. */
     public Optional<String> warning() {
-        List<String> names =
-                catalog.getNamespacesList().stream()
-                        .map(Namespace::getName)
-                        .filter(name -> !states.containsKey(name))
-                        .toList();
+        List<String> names = leftOut();
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(

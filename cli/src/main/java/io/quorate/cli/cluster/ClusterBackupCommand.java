@@ -9,6 +9,7 @@ import io.quorate.cli.command.Subcommands;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.command.Warning;
 import io.quorate.cli.namespace.FurtherNamespaces;
+import io.quorate.kv.client.KvClientException;
 import io.quorate.runtime.backup.BackupInfo;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -25,7 +26,8 @@ import picocli.CommandLine.ScopeType;
 @Command(
         name = "backup",
         description = {
-            "Saves a consistent copy of a running cluster's state in a file.",
+            "Saves a consistent copy of one namespace of a running cluster in a file.",
+            "That is default, unless --namespace names another. A warning names those that it leaves out, as does the field leftOut.",
             "The node at the first endpoint sends it, or the next one that can. It includes every"
                     + " write that was acknowledged before.",
             NodeProgress.HELP,
@@ -72,11 +74,26 @@ final class ClusterBackupCommand extends ClusterCommand implements Subcommands.G
                                 BackupText.subject(info.cluster(), namespace),
                                 info.position(),
                                 file);
-        (BackupOutput.isPipe(file) ? err() : out()).println(json() ? json(file, info) : text);
-        List<String> lacking =
-                namespace.isEmpty() ? new FurtherNamespaces(endpoints(), err()).names() : List.of();
-        warnOfLack(err(), lacking);
+        Json json = json(file, info);
+        if (namespace.isEmpty() && !info.isApplication()) {
+            addLeftOut(json);
+        }
+        (BackupOutput.isPipe(file) ? err() : out()).println(json() ? json : text);
         return ExitCode.DONE;
+    }
+
+    private void addLeftOut(Json json) {
+        endpoints().restartTimeout();
+        try {
+            List<String> lacking = new FurtherNamespaces(endpoints(), err()).names();
+            json.put("leftOut", lacking);
+            warnOfLack(err(), lacking);
+        } catch (KvClientException e) {
+            Warning.print(
+                    err(),
+                    "this backup lacks any further namespaces, and they cannot be listed: "
+                            + e.getMessage());
+        }
     }
 
     static void warnOfLack(PrintWriter err, List<String> namespaces) {

@@ -35,6 +35,7 @@ import picocli.CommandLine.Option;
                     + " restores that on all of them under a new cluster name. Addresses and"
                     + " tokens stay, and the old files are set aside. Writes may be lost, so this"
                     + " command asks first. If it is interrupted, repeat it.",
+            "Exit code 1 if a namespace is left without its data; the new cluster has the others all the same.",
             "For an application, stop its replicas, and name the folders of all members by --data,"
                     + " also the empty ones. The name stays."
         },
@@ -79,8 +80,9 @@ final class ClusterRecoverCommand extends ClusterCommand implements Endpoints.Wh
         ClusterId newName = recovery.isCommitted() ? committedName(recovery) : ask(recovery);
         return folder.exclusively(
                 () -> {
-                    print(recovery.run(newName, sources));
-                    return ExitCode.DONE;
+                    FolderRecovery.Result result = recovery.run(newName, sources);
+                    print(result);
+                    return result.leftOut().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
                 });
     }
 
@@ -108,7 +110,8 @@ final class ClusterRecoverCommand extends ClusterCommand implements Endpoints.Wh
     private void print(FolderRecovery.Result result) {
         report(
                 ClusterBackupCommand.json(result.file(), result.info())
-                        .put("newCluster", result.cluster()),
+                        .put("newCluster", result.cluster())
+                        .put("leftOut", result.leftOut()),
                 () -> {
                     out().printf(
                                     "cluster %s begins with the state of cluster %s as of position %s, which is also in %s%n",

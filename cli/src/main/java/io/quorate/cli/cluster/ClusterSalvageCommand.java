@@ -25,7 +25,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -113,13 +112,17 @@ final class ClusterSalvageCommand extends ClusterCommand {
                         (target, scratch) ->
                                 folders.salvage(
                                         target, scratch, endpoints().group(), point, this::warn)),
-                "next, for every member: " + restore() + " --data DIR --set-aside");
+                "next, for every member: " + restore() + " --data DIR --set-aside",
+                List.of());
     }
 
     private void salvageServer(List<NodeConfig> survivors) throws IOException {
         Optional<String> namespace = endpoints().namespace();
-        Set<String> others = new NamespaceSalvage(survivors).names();
-        if (namespace.isEmpty() && !others.isEmpty()) {
+        List<String> others =
+                namespace.isEmpty()
+                        ? List.copyOf(new NamespaceSalvage(survivors).names())
+                        : List.of();
+        if (!others.isEmpty()) {
             warn(
                     "this saves only the namespace default; add --namespace for each of "
                             + String.join(", ", others));
@@ -148,7 +151,8 @@ final class ClusterSalvageCommand extends ClusterCommand {
                                 + ShellWord.of(file)
                         : "next, with the config of a new cluster: "
                                 + restore()
-                                + " --config NEW.toml");
+                                + " --config NEW.toml",
+                others);
     }
 
     private interface Source {
@@ -171,9 +175,10 @@ final class ClusterSalvageCommand extends ClusterCommand {
         err().println("warning: " + text);
     }
 
-    private void print(Salvage salvage, String next) {
+    private void print(Salvage salvage, String next, List<String> leftOut) {
         Json json =
                 ClusterBackupCommand.json(file, salvage.info())
+                        .put("leftOut", leftOut)
                         .put("committed", salvage.applied())
                         .put("nodes", salvage.nodes().stream().map(NodeId::value).toList());
         salvage.reachedMillis().ifPresent(millis -> json.put("reachedMillis", millis));

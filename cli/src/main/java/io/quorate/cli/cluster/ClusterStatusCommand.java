@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
         name = "status",
         description =
                 "Shows the status of a cluster: its health, its leader, its members. Exit code"
-                        + " 1 if it has no leader, and 6 if no node answers.",
+                        + " 1 if it has no leader or takes no writes, and 6 if no node answers.",
         footer = {
             "  quorate cluster status",
             "  quorate cluster status --endpoints localhost:50052 --json"
@@ -41,7 +41,7 @@ final class ClusterStatusCommand extends ClusterCommand {
         report(
                 json(nodes, leader.map(Map.Entry::getValue), health),
                 () -> StatusText.print(out(), nodes, endpoints()));
-        return health.isPresent() ? ExitCode.DONE : ExitCode.FAILED;
+        return health.isPresent() && nodes.serves() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
     /** Requests the cluster's health from the leader; empty if it has lost leadership since. */

@@ -175,6 +175,17 @@ public record NodeReplies(
         return !replies.values().stream().allMatch(reply -> NodeHealth.of(reply).isStopped());
     }
 
+    /** Whether a node has replied, and each cluster among the replies serves reads and writes. */
+    boolean serves() {
+        return !replies.isEmpty()
+                && clusters().values().stream()
+                        .allMatch(
+                                each ->
+                                        ClusterVerdict.of(each.values(), Instant.now())
+                                                .state()
+                                                .serves());
+    }
+
     void add(String endpoint, StatusReply answer) {
         StatusReply reply = StoppedNodes.withoutRole(answer);
         if (replies.values().stream().noneMatch(known -> isSameNode(known, reply))) {

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         name = "status",
         description = {
             "Shows the health of a cluster, and the status of each node.",
-            "Exit code 1 if none of them is up, and 6 if none answers."
+            "Exit code 0 if it serves reads and writes, even if it is degraded; 1 if not; and 6 if no node answers."
         },
         footer = {
             "  quorate status",
@@ -99,7 +99,7 @@ public final class StatusCommand extends JsonCommand {
                 LinkTable.print(out(), nodes.replies().values());
             }
         }
-        return nodes.isAnyUp() ? ExitCode.DONE : ExitCode.FAILED;
+        return nodes.serves() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
     private NodeReplies withDigests(NodeReplies nodes) {

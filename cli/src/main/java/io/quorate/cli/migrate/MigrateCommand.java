@@ -112,15 +112,15 @@ final class MigrateCommand extends BaseCommand {
         }
         Json json = toJson(result.fields());
         List<String> lines = new ArrayList<>(List.of(result.text()));
-        lines.addAll(copyUsers(target, json));
+        boolean hasUsers = copyUsers(target, json, lines);
         report(json, String.join("\n", lines));
-        return result.isComplete() ? ExitCode.DONE : ExitCode.FAILED;
+        return result.isComplete() && hasUsers ? ExitCode.DONE : ExitCode.FAILED;
     }
 
-    /** Adds its result to {@code json}, and returns it as lines. */
-    private List<String> copyUsers(Target target, Json json) {
+    /** Adds its result to {@code json} and {@code lines}, and returns whether it is complete. */
+    private boolean copyUsers(Target target, Json json, List<String> lines) {
         if (target.users.equals(SourceUsers.NONE)) {
-            return List.of();
+            return true;
         }
         UserCopy copy;
         try (KvAdmin admin = KvAdmin.create(endpoints.config())) {
@@ -131,7 +131,6 @@ final class MigrateCommand extends BaseCommand {
         json.put("users", copy.users());
         json.put("policies", copy.policies());
         json.put("usersLeft", copy.left());
-        List<String> lines = new ArrayList<>();
         if (!copy.policies().isEmpty()) {
             lines.add("copied policies: " + String.join(", ", copy.policies()));
         }
@@ -139,7 +138,7 @@ final class MigrateCommand extends BaseCommand {
             lines.add("copied users: " + String.join(", ", copy.users()));
             lines.addAll(target.users.advice());
         }
-        return lines;
+        return copy.isComplete();
     }
 
     private static Json toJson(Map<?, ?> fields) {

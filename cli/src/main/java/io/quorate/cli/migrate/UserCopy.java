@@ -42,6 +42,8 @@ final class UserCopy {
     private final List<String> policies = new ArrayList<>();
     private final List<String> left = new ArrayList<>();
 
+    private SourceUsers source = SourceUsers.NONE;
+
     /** Why the cluster takes no further change. */
     private Optional<String> obstacle = Optional.empty();
 
@@ -52,6 +54,7 @@ final class UserCopy {
     }
 
     void run(SourceUsers source) {
+        this.source = source;
         left.addAll(source.left());
         for (Policy policy : source.policies()) {
             copy("policy", policy.getName(), policies, editor -> add(policy, editor));
@@ -67,6 +70,20 @@ final class UserCopy {
 
     List<String> policies() {
         return policies;
+    }
+
+    /**
+     * Whether the cluster has all that the source gave out, except the user {@code default}, which
+     * is never copied.
+     */
+    boolean isComplete() {
+        return policies.size() == source.policies().size()
+                && source.users().stream()
+                        .map(user -> user.rights().getName())
+                        .allMatch(
+                                name ->
+                                        users.contains(name)
+                                                || name.equals(AccessControl.DEFAULT_USER));
     }
 
     List<String> left() {

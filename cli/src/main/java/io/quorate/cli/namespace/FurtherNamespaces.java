@@ -19,15 +19,6 @@ import java.util.stream.Stream;
 
 /** What commands about the whole cluster tell of its further namespaces. */
 public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
-    /** Empty also if the cluster cannot have any namespaces, or does not say. */
-    private NamespaceOverview overview() {
-        try (KvAdmin admin = KvAdmin.create(endpoints.configForPart(1))) {
-            return overview(admin);
-        } catch (KvClientException e) {
-            return NamespaceOverview.getDefaultInstance();
-        }
-    }
-
     /** Empty if the cluster cannot have any namespaces. */
     public static NamespaceOverview overview(KvAdmin admin) {
         try {
@@ -41,12 +32,15 @@ public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
         }
     }
 
-    /** None also if the cluster does not say. */
+    /** Throws a {@link KvClientException} if the cluster does not say. */
     public List<String> names() {
-        return overview().getNamespacesList().stream()
-                .map(each -> each.getEntry().getName())
-                .sorted()
-                .toList();
+
+        try (KvAdmin admin = KvAdmin.create(endpoints.configForPart(1))) {
+            return overview(admin).getNamespacesList().stream()
+                    .map(each -> each.getEntry().getName())
+                    .sorted()
+                    .toList();
+        }
     }
 
     /** What a node reports of the log of its namespaces; nothing unless it runs. */
@@ -75,7 +69,7 @@ public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
      * replicas.
      */
     public void awaitRebuilt(NodeId node, Duration timeout) throws InterruptedException {
-        if (names().isEmpty()) {
+        if (isKnownToHaveNone()) {
             return;
         }
         err.println("node " + node + " gets its namespaces back from their other replicas");
@@ -103,6 +97,14 @@ public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
                                             "namespace "
                                                     + each.getEntry().getName()
                                                     + " had no other replica; restore it from a backup, or salvage the node's old files"));
+        }
+    }
+
+    private boolean isKnownToHaveNone() {
+        try {
+            return names().isEmpty();
+        } catch (KvClientException e) {
+            return false;
         }
     }
 

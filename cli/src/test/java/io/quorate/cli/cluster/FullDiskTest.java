@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,11 +56,28 @@ class FullDiskTest {
         }
     }
 
+    @Test
+    void aNodeMayNotStopIfTheOthersThenLackSpaceForWrites() throws IOException {
+        try (TestNodes cluster =
+                TestNodes.replicated(directory, 3, "consensus.engine=raft", "server.admin=local")) {
+            String[] target = {"--endpoints", cluster.address(1), "--protocol", OtherNetwork.NAME};
+            OtherNetwork.use(new Full(Set.of(3)));
+            TestNodes.await(() -> Cli.run(all("cluster may-stop 3", target)).exit() == 0);
+            assertThat(Cli.run(all("cluster may-stop 2", target)).out()).contains("or full: [3]");
+
+            OtherNetwork.use(new Full(Set.of(1, 2, 3)));
+            TestNodes.await(
+                    () -> Cli.run(all("cluster may-stop 3 2 1 --in-turn", target)).exit() == 0);
+        }
+    }
+
     private static void assertHealth(String target, Set<Integer> full, String health, int exit) {
         OtherNetwork.use(new Full(full));
         String[] cluster = {target, "--protocol", OtherNetwork.NAME, "--json"};
         Cli status = Cli.run(all("cluster status", cluster));
         assertThat(status.json()).containsEntry("health", health);
+        assertThat(status.exit()).isEqualTo(exit);
+        assertThat(Cli.run(all("status", cluster)).exit()).isEqualTo(exit);
         Cli kv = Cli.run(all("kv health", cluster));
         assertThat(kv.json()).containsEntry("health", health);
         assertThat(kv.exit()).isEqualTo(exit);

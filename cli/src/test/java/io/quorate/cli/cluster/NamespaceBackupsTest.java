@@ -119,6 +119,8 @@ class NamespaceBackupsTest {
             assertThat(keysOf("twin")).contains("of-default");
             assertThat(succeeded(online("cluster backup DIR/default.backup")).err())
                     .contains("lacks", "before, shop, twin");
+            assertThat(succeeded(online("cluster backup DIR/second.backup --json")).json())
+                    .containsEntry("leftOut", List.of("before", "shop", "twin"));
             assertThat(online("namespace create twin --from shop").err())
                     .contains("exists already");
 

@@ -11,6 +11,7 @@ import io.quorate.backup.restore.Coverage;
 import io.quorate.backup.store.FolderStore;
 import io.quorate.cli.Cli;
 import io.quorate.cli.local.Folders;
+import io.quorate.server.config.NodeConfig;
 import io.quorate.server.node.TestNodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -195,6 +196,12 @@ class WholeClusterRestoreTest {
             next.ok("cluster", "recover", "--yes", "--timeout", "1");
             next.found(1);
             assertThat(keysOf(next, "shop")).contains("first", "newer");
+
+            next.kill(1);
+            Folders.remove(data.resolve(NodeConfig.NAMESPACES_FOLDER));
+            Cli partial = next.run("cluster", "recover", "--yes", "--timeout", "1", "--json");
+            assertThat(partial.exit()).isOne();
+            assertThat(String.valueOf(partial.json().get("leftOut"))).contains("shop");
         }
     }
 

@@ -105,4 +105,13 @@ class UserCopyTest {
         assertThat(copy(List.of(), user("c"), user("d")).left())
                 .containsExactly("user 'c': refused", "user 'd': refused");
     }
+
+    @Test
+    void aCopyIsCompleteUnlessTheClusterLacksAUserOrAPolicy() {
+        assertThat(copy(reading("a"), user("u"), user("default")).isComplete()).isTrue();
+        assertThat(copy(reading("b"), user("u")).isComplete()).isFalse();
+
+        refusals.add(KvErrorCode.PERMISSION_DENIED);
+        assertThat(copy(List.of(), user("v")).isComplete()).isFalse();
+    }
 }

@@ -38,7 +38,11 @@ import picocli.CommandLine.Spec;
         description = "Runs an engine in simulated worlds where everything that can go wrong does.",
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:every rule was kept", "1:a rule was broken", "2:wrong usage"},
+        exitCodeList = {
+            "0:every rule was kept",
+            "1:a rule was broken, or a search gave up before its bounds",
+            "2:wrong usage"
+        },
         footerHeading = "%nExamples:%n",
         footer = {
             "  quorate sim --engine raft --seeds 1000",
@@ -217,7 +221,7 @@ final class SimCommand implements Callable<Integer> {
             report.schedule().forEach(out::println);
             out.println(engine + ": " + report);
         }
-        return report.broken().isEmpty() ? DONE : BROKEN;
+        return report.broken().isEmpty() && report.exhausted() ? DONE : BROKEN;
     }
 
     private void printProgress(SearchReport report) {

@@ -104,8 +104,10 @@ class SimCommandTest {
         Ran small =
                 run("sim", "--engine", "raft", "--exhaustive", "--depth", "5", "--states", "50");
         assertThat(small.out).contains("gave up at depth");
+        assertThat(small.exit).isOne();
         Ran json = run("sim", "--engine", "raft", "--exhaustive", "--depth", "3", "--json");
         assertThat(json.out.strip()).startsWith("{\"engine\":\"raft\",\"nodes\":3,").endsWith("}");
+        assertThat(json.exit).isZero();
         assertThat(json.out).contains("\"steps_max\":3,", "\"exhausted\":true,");
         assertThat(run("sim", "--engine", "raft", "--exhaustive", "--depth", "0").err)
                 .contains("steps: 0 is not within 1 to 1000");

@@ -187,6 +187,6 @@ final class Tally {
         return new MigrationResult(
                 summary() + "\nwrites to the source since the copy began may be missing",
                 fields,
-                skipped == 0);
+                skipped == 0 && !wasSourceWritten);
     }
 }

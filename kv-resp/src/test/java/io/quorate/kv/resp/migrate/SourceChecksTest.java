@@ -156,7 +156,9 @@ class SourceChecksTest implements MigrationTarget {
         source.ask("set", "k", "v");
         at("DUMP", "rdb_changes_since_last_save:1", false);
 
-        assertThat(migrate().fields().get("sourceWritten")).isEqualTo(true);
+        MigrationResult result = migrate();
+        assertThat(result.fields().get("sourceWritten")).isEqualTo(true);
+        assertThat(result.isComplete()).isFalse();
         assertThat(warnings).singleElement().asString().contains("still being written");
     }
 

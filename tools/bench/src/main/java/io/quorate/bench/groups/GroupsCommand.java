@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         name = "groups",
         description = {
             "Starts three node processes with many groups on synced logs. Measures the start, the cost of idle groups, writes to one group and to many, the kill of one node, and the kill of all.",
-            "Exits with 0 only if every acknowledged write was applied exactly once."
+            "Exits with 0 only if every acknowledged write was applied exactly once, and none failed under the measured loads."
         },
         exitCodeList = {
             "0:measured, and nothing was lost",
@@ -93,13 +93,14 @@ public final class GroupsCommand implements Callable<Integer> {
                 Amount.of(report.groupsLed(), "groups"),
                 Figures.number(100 * report.idleCoresPerNode()),
                 Math.round(report.idleHeapBytesPerNode() / 1e6));
-        boolean good = report.lost() == 0 && report.repeated() == 0;
+        boolean good = report.isGood();
         out.printf(
-                "%s: of %d acknowledged writes, %d were lost and %d applied twice. %s%n",
+                "%s: of %d acknowledged writes, %d were lost and %d applied twice; %d failed under the measured loads. %s%n",
                 good ? "good" : "BAD",
                 report.acknowledged(),
                 report.lost(),
                 report.repeated(),
+                report.failures(),
                 Figures.load(report.machine()));
         return good;
     }

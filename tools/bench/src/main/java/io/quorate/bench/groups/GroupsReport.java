@@ -42,6 +42,15 @@ record GroupsReport(
         Course rebalance,
         Course restart) {
 
+    /** The writes that failed while the loads were measured, when no node was killed. */
+    long failures() {
+        return loads.stream().mapToLong(Throughput::failures).sum();
+    }
+
+    boolean isGood() {
+        return lost == 0 && repeated == 0 && failures() == 0;
+    }
+
     /**
      * The medians over all rounds of a load on this number of groups. The CPU time includes the
      * nodes and the load generator.
