@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.archive.Heartbeat;
 import io.quorate.backup.restore.Coverage;
+import io.quorate.backup.restore.Verifier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,5 +44,17 @@ class FreshnessTest {
     void withoutAHeartbeatTheLastWriteCounts() {
         assertThat(stalenessAt(70, Optional.empty())).isEmpty();
         assertThat(stalenessAt(71, Optional.empty())).contains("no later sign");
+    }
+
+    @Test
+    void anIntactArchiveIsNotGoodIfItIsStale() {
+        Verifier.Report intact =
+                new Verifier.Report(1, 0, 0, 7, Optional.empty(), List.of(), List.of());
+        ArchiveId id = new ArchiveId("shop", "a");
+
+        assertThat(new Verification.Result(id, intact, List.of(), Optional.empty()).isGood())
+                .isTrue();
+        assertThat(new Verification.Result(id, intact, List.of(), Optional.of("old")).isGood())
+                .isFalse();
     }
 }

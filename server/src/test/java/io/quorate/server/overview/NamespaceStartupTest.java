@@ -63,7 +63,7 @@ class NamespaceStartupTest {
     }
 
     @Test
-    void waitsForEverOnlyForTheLog() {
+    void waitsForEverForTheLog() {
         seconds = 300;
         assertThat(startup.problem()).isEmpty();
         hasLogProblem = true;
@@ -71,6 +71,16 @@ class NamespaceStartupTest {
         assertThat(startup.problem().orElseThrow()).contains("the log");
         hasLogProblem = false;
         assertThat(startup.problem().orElseThrow()).contains("is starting");
+    }
+
+    @Test
+    void aReplicaThatItsNodeCannotRunKeepsItUnreadyForEver() {
+        seconds = 9_000;
+        shop.getReplicasBuilder(1).getStateBuilder().setUnsupported(true);
+        assertThat(startup.problem()).isEmpty();
+
+        own().getStateBuilder().setUnsupported(true);
+        assertThat(startup.problem().orElseThrow()).contains("cannot run");
     }
 
     @Test
