@@ -198,7 +198,10 @@ public final class NamespaceCalls {
         ProgramId id = new ProgramId(program, version);
         Optional<String> obstacle =
                 group.memberPrograms()
-                        .obstacleToRestore(id, MemberPrograms.idsOf(group.engine().status()));
+                        .obstacleToRestore(
+                                id,
+                                NamespaceChecks.isInUse(id, overviews.nodes()),
+                                MemberPrograms.idsOf(group.engine().status()));
         if (obstacle.isPresent()) {
             throw NamespaceChecks.invalid("these data need " + id + ", but " + obstacle.get());
         }

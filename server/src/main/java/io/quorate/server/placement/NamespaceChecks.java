@@ -6,6 +6,7 @@ import io.quorate.admin.v1.NamespaceNode;
 import io.quorate.admin.v1.NamespaceOrBuilder;
 import io.quorate.admin.v1.ReplicaState;
 import io.quorate.kv.KvErrorCode;
+import io.quorate.kv.ProgramId;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.access.NamespacePrefix;
 import java.util.HashMap;
@@ -130,6 +131,16 @@ final class NamespaceChecks {
                         "node %d has no engine '%s': restart it with that engine's jar"
                                 .formatted(node.getNode(), engine))
                 : Optional.ofNullable(replica.getLackingNodesMap().get(node.getNode()));
+    }
+
+    /** Whether a further namespace has called this version or a later one, by the last reports. */
+    static boolean isInUse(ProgramId program, List<NamespaceNode> nodes) {
+        return nodes.stream()
+                .flatMap(node -> node.getReplicasMap().values().stream())
+                .anyMatch(
+                        replica ->
+                                replica.getProgramsOrDefault(program.name(), 0)
+                                        >= program.version());
     }
 
     static void requireHistory(Namespace namespace, List<NamespaceNode> nodes) {

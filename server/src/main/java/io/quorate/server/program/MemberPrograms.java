@@ -244,22 +244,32 @@ public final class MemberPrograms {
 
     /**
      * Why a further namespace must not begin with a state that has called a version; empty if it
-     * may. Ask {@code default}. A node that has not reported holds up no restore.
+     * may. Ask {@code default}.
+     *
+     * @param hasBegun whether a further namespace uses that version. If any namespace does, the way
+     *     back has ended, and only a node that is known to lack it is an obstacle
      */
-    public Optional<String> obstacleToRestore(ProgramId version, List<NodeId> nodes) {
+    public Optional<String> obstacleToRestore(
+            ProgramId version, boolean hasBegun, List<NodeId> nodes) {
         if (hasOnlyOlder(version)) {
             return Optional.of("this node has only older versions: upgrade all nodes first");
         }
-        List<NodeId> known =
-                nodes.stream().filter(node -> peers.features(node).isPresent()).toList();
-        if (!own.all().containsKey(version)
-                || new ClusterPrograms(this, () -> known).mayBegin(version)) {
+        if (!own.all().containsKey(version) || ClusterPrograms.isBaseline(version)) {
             return Optional.empty();
         }
-        return without(version, known).stream()
+        ProgramUse last = used.get().get(version.name());
+        boolean isInUse =
+                hasBegun || (last != null && last.program().version() >= version.version());
+        return without(version, nodes).stream()
+                .filter(node -> !isInUse || peers.features(node).isPresent())
                 .findFirst()
                 .map(node -> problem(node, peers.features(node), version))
-                .or(() -> Optional.of("a node has kv.allow_downgrade: restart it without that"));
+                .or(
+                        () ->
+                                isInUse || mayBegin(version, nodes)
+                                        ? Optional.empty()
+                                        : Optional.of(
+                                                "a node has kv.allow_downgrade: restart it without that"));
     }
 
     /** Whether this node has a program, but no version that can read the data of this one. */

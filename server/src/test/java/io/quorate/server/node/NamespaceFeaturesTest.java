@@ -161,20 +161,34 @@ class NamespaceFeaturesTest {
             SHOP.create(nodes, 1, "raft");
             restart(nodes, 2, First.class);
             await(() -> nodes.leader() != 0);
-            CreateNamespaceRequest.Builder request =
-                    CreateNamespaceRequest.newBuilder().putPrograms(NAME, 2);
-            request.getNamespaceBuilder().setName("copy").setId(7);
-            MethodTable calls =
-                    new TestNamespaces(nodes).replica(1, "default").adminCalls().orElseThrow();
 
-            await(
-                    () ->
-                            calls.call(KvMethod.CREATE_NAMESPACE, request.build())
-                                    .handle((created, failure) -> String.valueOf(failure))
-                                    .toCompletableFuture()
-                                    .join()
-                                    .contains("but node 2 lacks"));
+            await(() -> restore(nodes).contains("but node 2 lacks"));
         }
+    }
+
+    @Test
+    void aWayBackThatHasEndedHoldsUpNoRestoreOfAVersionInUse() throws Exception {
+        try (TestNodes nodes = upgraded(3, "memory")) {
+            SHOP.create(nodes, 3, "raft");
+            await(() -> call(nodes, SHOP).equals("version 2"));
+            restart(nodes, 3, Second.class, "kv.allow_downgrade=true");
+            await(() -> state(nodes, 1).containsPrograms(NAME));
+
+            await(() -> restore(nodes).isEmpty());
+        }
+    }
+
+    /** The failure of creating a namespace whose data need version 2. */
+    private static String restore(TestNodes nodes) {
+        CreateNamespaceRequest.Builder request =
+                CreateNamespaceRequest.newBuilder().putPrograms(NAME, 2);
+        request.getNamespaceBuilder().setName("copy").setId(7);
+        MethodTable calls =
+                new TestNamespaces(nodes).replica(1, "default").adminCalls().orElseThrow();
+        return calls.call(KvMethod.CREATE_NAMESPACE, request.build())
+                .handle((created, failure) -> failure == null ? "" : failure.toString())
+                .toCompletableFuture()
+                .join();
     }
 
     /** A store in memory meets the version in the log, and one on disk in its state. */

@@ -138,16 +138,35 @@ class MemberProgramsTest {
         members = new MemberPrograms(directory, Programs.of(new Second()), () -> used);
         used.put(LimitedCall.ID.name(), new ProgramUse(LimitedCall.ID, BOTH));
 
-        assertThat(members.obstacleToRestore(SECOND, BOTH)).as("beside a silent node").isEmpty();
-        assertThat(members.obstacleToRestore(FIRST, BOTH)).as("a retired version").isEmpty();
-        assertThat(members.obstacleToRestore(new ProgramId("p", 3), BOTH).orElseThrow())
+        assertThat(members.obstacleToRestore(SECOND, false, BOTH).orElseThrow())
+                .startsWith("node 2 has not reported");
+        assertThat(members.obstacleToRestore(SECOND, true, BOTH))
+                .as("in use, beside a silent node")
+                .isEmpty();
+        assertThat(members.obstacleToRestore(FIRST, false, BOTH)).as("a retired version").isEmpty();
+        assertThat(members.obstacleToRestore(new ProgramId("p", 3), false, BOTH).orElseThrow())
                 .contains("only older versions");
         directory.introduce(PEER, TestPeers.features(FIRST, LimitedCall.ID));
-        assertThat(members.obstacleToRestore(SECOND, BOTH).orElseThrow())
+        assertThat(members.obstacleToRestore(SECOND, false, BOTH).orElseThrow())
                 .startsWith("node 2 lacks");
+        assertThat(members.obstacleToRestore(SECOND, true, BOTH)).isPresent();
         directory.introduce(PEER, TestPeers.features(FIRST, SECOND));
-        assertThat(members.obstacleToRestore(SECOND, BOTH).orElseThrow())
+        assertThat(members.obstacleToRestore(SECOND, false, BOTH).orElseThrow())
                 .contains("kv.allow_downgrade");
+        assertThat(members.obstacleToRestore(SECOND, true, BOTH)).as("in use").isEmpty();
+        used.put("p", new ProgramUse(SECOND, BOTH));
+        assertThat(members.obstacleToRestore(SECOND, false, BOTH)).as("in default").isEmpty();
+    }
+
+    @Test
+    void aNodeJoinsOnlyIfItIsKnownToHaveTheVersionsInUse() {
+        used.put("p", new ProgramUse(SECOND, List.of(SELF)));
+        assertThat(members.obstacleToJoin(PEER).orElseThrow())
+                .startsWith("node 2 has not reported");
+        directory.introduce(PEER, TestPeers.features(FIRST));
+        assertThat(members.obstacleToJoin(PEER).orElseThrow()).startsWith("node 2 lacks");
+        directory.introduce(PEER, TestPeers.features(SECOND));
+        assertThat(members.obstacleToJoin(PEER)).isEmpty();
     }
 
     private static final class Second implements KvProgram {
