@@ -51,8 +51,8 @@ public interface BatchProgram extends KvProgram {
     }
 
     /**
-     * Whether a call runs a client's code, which may do something else than in its {@link #tryOut
-     * trial}. It is no part of the version.
+     * Whether a call may run a client's code, whose growth neither its size nor its {@link #tryOut
+     * trial} tells. It is no part of the version.
      *
      * @param arguments as {@link #run} gets them; they may be malformed
      */

@@ -34,6 +34,12 @@ public final class Programs {
      */
     public static final String MERGED_CALL = "merged-batch-call";
 
+    /**
+     * The reserved program name that nodes announce to each other to show that they can bound what
+     * a call adds to the state.
+     */
+    public static final String BOUNDED_CALL = "bounded-batch-call";
+
     private final Map<ProgramId, KvProgram> programs = new LinkedHashMap<>();
     private final Map<String, Integer> newestVersions = new HashMap<>();
 
@@ -99,7 +105,10 @@ public final class Programs {
      * Whether a name stands for a feature of the nodes, and not for a program that clients call.
      */
     public static boolean isReserved(String name) {
-        return name.equals(RESERVED_NAME) || name.equals(LIMITED_CALL) || name.equals(MERGED_CALL);
+        return name.equals(RESERVED_NAME)
+                || name.equals(LIMITED_CALL)
+                || name.equals(MERGED_CALL)
+                || name.equals(BOUNDED_CALL);
     }
 
     /** All versions of all programs. */

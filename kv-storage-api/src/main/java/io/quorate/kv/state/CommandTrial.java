@@ -135,13 +135,8 @@ final class CommandTrial implements KvCommand.Action.Handler<SpaceForecast> {
         ProgramRun run =
                 runs.ofCommand(program, draft, state.version() + 1, timeMillis, call.limits());
         Optional<Growth> growth = wakes ? wake(run) : call(run, call.arguments());
-        SpaceForecast forecast =
-                growth.map(known -> effectOf(known, new SizeChange(state, draft)))
-                        .orElse(SpaceForecast.of(SpaceEffect.NONE));
-        return new SpaceForecast(
-                forecast.effect(),
-                forecast.grownBytes(),
-                program instanceof BatchProgram batching && batching.runsScripts(call.arguments()));
+        return growth.map(known -> effectOf(known, new SizeChange(state, draft)))
+                .orElse(SpaceForecast.of(SpaceEffect.NONE));
     }
 
     /** Empty if the call fails, and so changes nothing. */

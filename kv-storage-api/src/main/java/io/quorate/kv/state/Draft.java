@@ -297,6 +297,11 @@ final class Draft {
         return changedBytes;
     }
 
+    /** What the changes add to the keys and values; negative if they free space. */
+    long growthBytes() {
+        return new SizeChange(below, this).bytes();
+    }
+
     /** Throws unless the draft is writable and within the size limit. */
     void requireCapacity() {
         if (!isWritable()) {

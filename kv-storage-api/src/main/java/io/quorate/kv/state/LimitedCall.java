@@ -80,10 +80,14 @@ public final class LimitedCall {
     }
 
     /**
-     * Unwraps a limited call, a wake-up or a {@link MergedCall} to the call of the real program.
-     * Returns any other command unchanged, and empty if the wrapper is malformed.
+     * Unwraps a limited call, a wake-up, a {@link MergedCall} or a {@link BoundedCall} to the call
+     * of the real program. Returns any other command unchanged, and empty if the wrapper is
+     * malformed.
      */
     public static Optional<KvCommand.Run> callIn(KvCommand.Run run) {
+        if (run.program().equals(BoundedCall.ID)) {
+            return BoundedCall.decode(run).flatMap(bounded -> callIn(bounded.call()));
+        }
         if (run.program().equals(MergedCall.ID)) {
             return callIn(MergedCall.limitedCallIn(run));
         }

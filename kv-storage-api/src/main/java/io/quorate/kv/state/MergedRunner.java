@@ -30,7 +30,7 @@ final class MergedRunner {
         this.programs = programs;
     }
 
-    KvOutcome run(long version, KvCommand.Run command, Changes changes) {
+    KvOutcome run(long version, KvCommand.Run command, long growthBytesMax, Changes changes) {
         MergedCall merged = MergedCall.decode(command).orElse(null);
         KvProgram named =
                 LimitedCall.callIn(command)
@@ -56,7 +56,15 @@ final class MergedRunner {
         }
         if (!due.isEmpty()) {
             KvOutcome outcome =
-                    programs.run(version, merged.callOf(due), sessions.nowMillis(), changes);
+                    programs.run(
+                            version,
+                            merged.callOf(due),
+                            growthBytesMax,
+                            sessions.nowMillis(),
+                            changes);
+            if (BoundedCall.isExceeded(outcome)) {
+                return outcome;
+            }
             List<KvOutcome> shares = shares(program, outcome, due);
             for (int i = 0; i < shares.size(); i++) {
                 sessions.finishMerged(due.get(i).call(), shares.get(i), changes);

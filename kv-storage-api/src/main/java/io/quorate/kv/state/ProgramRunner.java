@@ -37,7 +37,12 @@ final class ProgramRunner {
         this.events = events;
     }
 
-    KvOutcome run(long version, KvCommand.Run command, long groupMillis, Changes changes) {
+    KvOutcome run(
+            long version,
+            KvCommand.Run command,
+            long growthBytesMax,
+            long groupMillis,
+            Changes changes) {
         KvCommand.Run run = LimitedCall.callIn(command).orElse(null);
         if (run == null) {
             return new KvOutcome.Rejected(new KvError.Invalid("the command names no program"));
@@ -63,7 +68,11 @@ final class ProgramRunner {
         KvProgram program = Objects.requireNonNull(versions.available().all().get(run.program()));
         ProgramRun context = runs.ofCommand(program, draft, version, groupMillis, run.limits());
         runningVersion = version;
-        KvOutcome outcome = wakes ? wake(context, changes) : context.outcome(run.arguments());
+        KvOutcome outcome =
+                wakes
+                        ? wake(context, changes)
+                        : BoundedCall.checked(
+                                context.outcome(run.arguments()), draft, growthBytesMax);
         finish(context, outcome, changes);
         runningVersion = 0;
         return outcome;

@@ -104,8 +104,8 @@ public final class ProgramState {
     }
 
     /**
-     * The programs that the group has called, by name. The pseudo-programs {@link LimitedCall#ID}
-     * and {@link MergedCall#ID} are included once they have been used.
+     * The programs that the group has called, by name. The pseudo-programs {@link LimitedCall#ID},
+     * {@link MergedCall#ID} and {@link BoundedCall#ID} are included once they have been used.
      */
     public Map<String, ProgramUse> used() {
         return versions.used();
@@ -162,8 +162,13 @@ public final class ProgramState {
         versions.record(use, changes);
     }
 
-    KvOutcome run(long version, KvCommand.Run command, long groupMillis, Changes changes) {
-        return runner.run(version, command, groupMillis, changes);
+    KvOutcome run(
+            long version,
+            KvCommand.Run command,
+            long growthBytesMax,
+            long groupMillis,
+            Changes changes) {
+        return runner.run(version, command, growthBytesMax, groupMillis, changes);
     }
 
     KvOutcome expire(long version, long groupMillis, Changes changes) {

@@ -5,7 +5,10 @@ import io.quorate.kv.KeyRange;
 import java.util.Map;
 import java.util.Optional;
 
-/** How a {@link Draft} changes the size of the keys and values of the state below it. */
+/**
+ * How a {@link Draft} changes the size of the keys and values of the state below it. The outcome of
+ * a {@link BoundedCall} depends on {@link #bytes}.
+ */
 final class SizeChange {
 
     /** The size of a cleared table is counted only until it reaches this. */

@@ -5,13 +5,9 @@ package io.quorate.kv.state;
  *
  * @param grownBytes what it adds although it is not refused for that, such as the history of a
  *     deletion; negative if it frees space
- * @param runsScripts whether it may do something else altogether when it is applied
  * @hidden
  */
-public record SpaceForecast(SpaceEffect effect, long grownBytes, boolean runsScripts) {
-    public SpaceForecast(SpaceEffect effect, long grownBytes) {
-        this(effect, grownBytes, false);
-    }
+public record SpaceForecast(SpaceEffect effect, long grownBytes) {
 
     static SpaceForecast of(SpaceEffect effect) {
         return new SpaceForecast(effect, 0);

@@ -219,7 +219,9 @@ final class StateWriter {
             return known.get();
         }
         KvOutcome outcome = command.action().dispatch(execution);
-        sessions.finish(call, outcome, changes);
+        if (!BoundedCall.isExceeded(outcome)) {
+            sessions.finish(call, outcome, changes);
+        }
         return outcome;
     }
 
@@ -268,9 +270,18 @@ final class StateWriter {
             if (RestoredState.resumeMillis(run).isPresent()) {
                 return new KvOutcome.Done(version);
             }
+            BoundedCall bounded = BoundedCall.decode(run).orElse(null);
+            if (bounded == null) {
+                return call(run, Long.MAX_VALUE);
+            }
+            programs.record(new ProgramUse(BoundedCall.ID, run.members()), changes);
+            return call(bounded.call(), bounded.growthBytesMax());
+        }
+
+        private KvOutcome call(KvCommand.Run run, long growthBytesMax) {
             return run.program().equals(MergedCall.ID)
-                    ? merged.run(version, run, changes)
-                    : programs.run(version, run, sessions.nowMillis(), changes);
+                    ? merged.run(version, run, growthBytesMax, changes)
+                    : programs.run(version, run, growthBytesMax, sessions.nowMillis(), changes);
         }
 
         /**

@@ -28,7 +28,7 @@
  *   <li>Time and expiry: {@code Tables} decides what one tick deletes, and {@code ExpiredKeys}
  *       reports that to programs. {@link TimeOffset} is how far the group's time is ahead, as after
  *       wrong clocks.
- *   <li>Space: {@code CommandTrial}, {@link SpaceForecast}, {@code ExactSize}.
+ *   <li>Space: {@code CommandTrial}, {@link SpaceForecast}, {@code ExactSize}, {@link BoundedCall}.
  * </ul>
  */
 @NullMarked

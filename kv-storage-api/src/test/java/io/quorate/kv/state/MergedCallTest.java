@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class MergedCallTest {
@@ -127,6 +128,49 @@ class MergedCallTest {
 
     private Optional<String> recent(MergedCall.Part part) {
         return state.recentReply(part.call()).map(MergedCallTest::text);
+    }
+
+    private KvOutcome bounded(KvCommand.Run call, long bytes, Optional<SessionCall> session) {
+        return apply(new BoundedCall(call, bytes).encode(), session);
+    }
+
+    private static OptionalLong needed(KvOutcome outcome) {
+        return BoundedCall.neededBytes(((KvOutcome.Rejected) outcome).error());
+    }
+
+    @Test
+    void aCallThatExceedsItsBoundChangesNothingAndMayRunAgain() {
+        merged(part(one, 1, "a"));
+        MergedCall.Part next = part(one, 2, "bcd");
+        KvCommand.Run call = call("letters", next.requests());
+
+        assertThat(needed(bounded(call, 2, Optional.of(next.call())))).hasValue(3);
+        assertThat(needed(bounded(command(next), 2, Optional.empty()))).hasValue(3);
+        assertThat(needed(bounded(command(next, part(two, 1, "e")), 3, Optional.empty())))
+                .hasValue(4);
+        assertThat(written()).isEqualTo("a");
+
+        assertThat(text(bounded(call, 3, Optional.of(next.call())))).isEqualTo("BCD");
+        assertThat(text(bounded(call, 0, Optional.of(next.call())))).as("a retry").isEqualTo("BCD");
+        bounded(command(part(two, 1, "e")), 1, Optional.empty());
+        assertThat(written()).isEqualTo("abcde");
+        assertThat(open().programs().used()).containsKey("bounded-batch-call");
+    }
+
+    @Test
+    void aBoundedCallKeepsItsFormat() {
+        KvCommand.Run merged = command(part(one, 1, "a"));
+        KvCommand.Run run = new BoundedCall(merged, 258).encode();
+
+        assertThat(run.program()).isEqualTo(new ProgramId("bounded-batch-call", 1));
+        assertThat(run.arguments().get(0).toHex()).isEqualTo("000000000000010201");
+        assertThat(BoundedCall.decode(run)).contains(new BoundedCall(merged, 258));
+        assertThat(
+                        text(
+                                apply(
+                                        ProgramRig.command(BoundedCall.ID, List.of(Bytes.EMPTY)),
+                                        Optional.empty())))
+                .isEqualTo("Invalid");
     }
 
     @Test

@@ -128,10 +128,9 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
         return refusal;
     }
 
-    /** Sets the state of the namespace's quota; empty while it has room. */
-    public void setFullQuota(Optional<FullQuota> quota) {
-        screen.refuseScripts(quota.filter(FullQuota::isOverrun).isPresent());
-        ofQuota = quota.map(full -> new DiskFullPolicy.Refusal(full.subject(), true, true));
+    /** Sets the beginning of the error for the namespace's full quota; empty while it has room. */
+    public void setFullQuota(Optional<String> subject) {
+        ofQuota = subject.map(words -> new DiskFullPolicy.Refusal(words, true, true));
         task.runWithin(0);
     }
 

@@ -70,12 +70,6 @@ record DiskFullPolicy(Optional<Refusal> refusal, Optional<NodeId> successor) {
                             + " for more writes that free nothing; deleting keys that exist still works, and writes resume once you have deleted enough, or ");
         }
 
-        ConsensusException ofScript() {
-            return errorOf(
-                    subject
-                            + " for scripts, since its data have gone on growing; deleting keys without a script still works, and scripts resume once you have deleted enough, or ");
-        }
-
         private ConsensusException errorOf(String beginning) {
             return isOfQuota
                     ? new ConsensusException(

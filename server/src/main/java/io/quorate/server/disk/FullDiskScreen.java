@@ -48,7 +48,6 @@ final class FullDiskScreen implements WriteScreen {
     private final Map<String, Long> grownBytes = new HashMap<>();
 
     private volatile DiskFullPolicy.Refusal refusal = new DiskFullPolicy.Refusal("", false);
-    private volatile boolean refusesScripts;
     private long allowance = ALLOWANCE_BYTES;
     private long sessionNanos;
 
@@ -69,11 +68,6 @@ final class FullDiskScreen implements WriteScreen {
 
     void refuseWith(DiskFullPolicy.Refusal newest) {
         refusal = newest;
-    }
-
-    /** No trial bounds what a script adds, so only a measurement of the data can end that. */
-    void refuseScripts(boolean refuses) {
-        refusesScripts = refuses;
     }
 
     /** Call it when the log has given back the space that earlier commands took. */
@@ -125,9 +119,7 @@ final class FullDiskScreen implements WriteScreen {
         }
         SpaceForecast forecast = trial.apply(command);
         SpaceEffect effect = forecast.effect();
-        if (refusesScripts && forecast.runsScripts()) {
-            throw now.ofScript();
-        } else if (effect == SpaceEffect.ADDS || !grow(program, forecast.grownBytes())) {
+        if (effect == SpaceEffect.ADDS || !grow(program, forecast.grownBytes())) {
             throw now.error();
         } else if (effect == SpaceEffect.FREES) {
             onRemoval.run();

@@ -56,6 +56,7 @@ public final class ReplicatedDatabase implements KvDatabase {
     private final LongSupplier clockMillis;
     private volatile @Nullable ConsensusError refusal;
     private volatile Optional<WriteScreen> screen = Optional.empty();
+    private volatile CallBound bound = CallBound.NONE;
 
     /**
      * Creates a database. Owns none of its parts.
@@ -96,6 +97,11 @@ public final class ReplicatedDatabase implements KvDatabase {
         screen = newScreen;
     }
 
+    /** Sets what limits the growth of the state by calls of programs. */
+    public void boundCalls(CallBound newBound) {
+        bound = newBound;
+    }
+
     /** The node to which this one would redirect a write; empty if it would not. */
     public Optional<Member> redirectsTo() {
         return refusal == null ? leadership.otherLeader() : Optional.empty();
@@ -131,7 +137,7 @@ public final class ReplicatedDatabase implements KvDatabase {
     @Override
     public CompletionStage<KvOutcome.Replied> run(
             KvCommand.Run run, Optional<SessionCall> session) {
-        return propose(run, session, Outcomes::reply);
+        return bound.pass(run, call -> propose(call, session, Outcomes::reply));
     }
 
     private <T> CompletionStage<T> propose(

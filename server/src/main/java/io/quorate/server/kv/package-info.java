@@ -6,8 +6,8 @@
  *
  * <ul>
  *   <li>Writes: {@link CommandConversion} converts a request, {@link CommandCheck} checks its size,
- *       {@link WriteScreen} and {@link WriteGate} may refuse or hold it, and {@code Outcomes} and
- *       {@link Failures} convert the answer.
+ *       {@link WriteScreen} and {@link WriteGate} may refuse or hold it, a {@link CallBound} limits
+ *       its growth, and {@code Outcomes} and {@link Failures} convert the answer.
  *   <li>Batches of the front ends of all nodes: {@code BatchMerger} decides when they are merged,
  *       and {@link BatchWrites} makes the command.
  *   <li>Reads: {@code SharedReads} batches linearizable ones, and {@code RangeStream} serves a

@@ -8,6 +8,7 @@ import io.quorate.kv.Mutation;
 import io.quorate.kv.protocol.meter.Culprit;
 import io.quorate.kv.protocol.meter.KeyName;
 import io.quorate.kv.protocol.meter.RequestMeter;
+import io.quorate.kv.state.BoundedCall;
 import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.MergedCall;
 import java.util.List;
@@ -61,6 +62,10 @@ final class SlowCommands {
 
     private static Optional<Culprit> find(
             Culprit.Finder finder, KvCommand.Action action, KvOutcome outcome) {
+        if (action instanceof KvCommand.Run run && run.program().equals(BoundedCall.ID)) {
+            return BoundedCall.decode(run)
+                    .flatMap(bounded -> find(finder, bounded.call(), outcome));
+        }
         if (action instanceof KvCommand.Run run && run.program().equals(MergedCall.ID)) {
             return MergedCall.decode(run)
                     .flatMap(merged -> findInLastPart(finder, merged, outcome));

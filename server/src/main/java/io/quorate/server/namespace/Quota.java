@@ -4,7 +4,6 @@ import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.catalog.CatalogEntry;
 import io.quorate.server.disk.DiskFullGuard;
-import io.quorate.server.disk.FullQuota;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
@@ -35,26 +34,11 @@ final class Quota implements NodeService, StatusPart {
      *
      * @param quota the quota at that time; 0 for none
      * @param written the store's {@link VersionedStore#writtenBytes} before it
-     * @param lowest the smallest exact size since the data exceed this quota; {@link
-     *     Long#MAX_VALUE} if there is none
+     * @param uncounted the part of the size that {@link VersionedStore#countedBytes} lacks
      */
-    private record Usage(long bytes, long quota, long written, long lowest) {
+    private record Usage(long bytes, long quota, long written, long uncounted) {
         Usage(long bytes, long quota, long written) {
-            this(bytes, quota, written, Long.MAX_VALUE);
-        }
-
-        /** The exact measurement that follows this one. */
-        Usage then(long exactBytes, long newQuota, long newWritten) {
-            long earlier = newQuota == quota ? lowest : Long.MAX_VALUE;
-            return new Usage(
-                    exactBytes,
-                    newQuota,
-                    newWritten,
-                    exactBytes > newQuota ? Math.min(earlier, exactBytes) : Long.MAX_VALUE);
-        }
-
-        boolean isOverrun() {
-            return bytes - lowest > FullQuota.GROWTH_BYTES_MAX;
+            this(bytes, quota, written, 0);
         }
 
         boolean isFull() {
@@ -66,7 +50,7 @@ final class Quota implements NodeService, StatusPart {
     private final LongSupplier quotaBytes;
     private final UnaryOperator<Runnable> listenToCatalog;
     private final VersionedStore store;
-    private final Consumer<Optional<FullQuota>> setFullQuota;
+    private final Consumer<Optional<String>> setFullQuota;
     private final RecurringTask task;
     private volatile Usage usage = new Usage(0, 0, 0);
     private Runnable stopListening = () -> {};
@@ -89,7 +73,7 @@ final class Quota implements NodeService, StatusPart {
             LongSupplier quotaBytes,
             UnaryOperator<Runnable> listenToCatalog,
             VersionedStore store,
-            Consumer<Optional<FullQuota>> setFullQuota,
+            Consumer<Optional<String>> setFullQuota,
             Scheduler scheduler) {
         this.name = name;
         this.quotaBytes = quotaBytes;
@@ -122,6 +106,21 @@ final class Quota implements NodeService, StatusPart {
         return usage.bytes();
     }
 
+    boolean isSet() {
+        return usage.quota() > 0;
+    }
+
+    /** The quota less the size, which includes what programs have written since the measurement. */
+    long roomBytes() {
+        Usage last = usage;
+        return last.quota() - store.countedBytes() - last.uncounted();
+    }
+
+    /** The beginning of the error for a refused write. */
+    String subject() {
+        return "namespace '" + name + "' has no room in its quota of " + size(usage.quota());
+    }
+
     private void onCatalog() {
         if (quotaBytes.getAsLong() != usage.quota()) {
             task.runWithin(0);
@@ -150,7 +149,9 @@ final class Quota implements NodeService, StatusPart {
             }
             record(new Usage(store.estimateDataBytes(), 0, written));
         } else if (countMore()) {
-            record(usage.then(store.dataBytes(), quota, written));
+            long counted = store.countedBytes();
+            long bytes = store.dataBytes();
+            record(new Usage(bytes, quota, written, bytes - counted));
         } else {
             // An unfinished count is too low, so it may only raise the size.
             record(
@@ -179,15 +180,8 @@ final class Quota implements NodeService, StatusPart {
     private void record(Usage now) {
         Usage before = usage;
         usage = now;
-        if (now.isFull() != before.isFull()
-                || now.isOverrun() != before.isOverrun()
-                || now.quota() != before.quota()) {
-            String subject =
-                    "namespace '" + name + "' has no room in its quota of " + size(now.quota());
-            setFullQuota.accept(
-                    now.isFull()
-                            ? Optional.of(new FullQuota(subject, now.isOverrun()))
-                            : Optional.empty());
+        if (now.isFull() != before.isFull() || now.quota() != before.quota()) {
+            setFullQuota.accept(now.isFull() ? Optional.of(subject()) : Optional.empty());
         }
     }
 

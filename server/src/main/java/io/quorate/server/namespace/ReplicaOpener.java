@@ -107,6 +107,15 @@ final class ReplicaOpener {
                                     replica.group().diskFullGuard(),
                                     scheduler));
             replica.status().add(quota);
+            replica.group()
+                    .database()
+                    .boundCalls(
+                            new ScriptQuota(
+                                    new ReplicaRoom(
+                                            quota,
+                                            replica.group(),
+                                            replica.versions().programs().available()),
+                                    config().callLimits().bytesMax()));
             joinNode(entry, replica);
             services.start();
             return new OpenReplica(namespace, replica, hosted, quota);

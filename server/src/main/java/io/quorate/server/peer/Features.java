@@ -3,6 +3,7 @@ package io.quorate.server.peer;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.Programs;
+import io.quorate.kv.state.BoundedCall;
 import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.MergedCall;
 import io.quorate.kv.state.VersionedStore;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * The features of one node. A feature changes the result of applying a command, so it may be used
  * only once every member has it: a version of a program, the {@link LimitedCall}, the {@link
- * MergedCall}, or the {@link VersionedStore#UPGRADE}.
+ * MergedCall}, the {@link BoundedCall}, or the {@link VersionedStore#UPGRADE}.
  *
  * @param jars for each feature, the name of the jar that provides it; empty if there is none
  */
@@ -36,6 +37,7 @@ public record Features(Map<ProgramId, String> jars) {
     public static Features of(Programs programs, boolean agreesToUpgrade) {
         Map<ProgramId, String> jars = new LinkedHashMap<>();
         programs.all().forEach((id, program) -> jars.put(id, jarOf(program)));
+        jars.put(BoundedCall.ID, "");
         if (agreesToUpgrade) {
             jars.put(VersionedStore.UPGRADE, "");
             jars.put(LimitedCall.ID, "");

@@ -36,6 +36,12 @@ record ClusterPrograms(MemberPrograms ofDefault, Supplier<List<NodeId>> nodes) {
         return isBaseline(version) || ofDefault.mayCall(version, nodes.get());
     }
 
+    /** Whether every node has a feature, and none has {@code kv.allow_downgrade}. */
+    boolean mayEndWayBack(ProgramId feature) {
+        List<NodeId> all = nodes.get();
+        return ofDefault.allHave(feature, all) && ofDefault.mayLimitCalls(all);
+    }
+
     boolean haveAllReported() {
         return ofDefault.haveAllReported(nodes.get());
     }

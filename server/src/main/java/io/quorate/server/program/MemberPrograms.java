@@ -10,6 +10,7 @@ import io.quorate.kv.program.CallLimits;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.program.TimeToLive;
+import io.quorate.kv.state.BoundedCall;
 import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.MergedCall;
 import io.quorate.kv.state.ProgramUse;
@@ -99,6 +100,16 @@ public final class MemberPrograms {
     /** Whether calls may be merged. The first {@link MergedCall} requires all members to run. */
     public boolean mayMergeCalls(List<NodeId> members) {
         return mayUse(MergedCall.ID, members);
+    }
+
+    /**
+     * Whether calls may be bounded. The first {@link BoundedCall} ends the way back for all nodes.
+     */
+    public boolean mayBoundCalls(List<NodeId> members) {
+        return allHave(BoundedCall.ID, members)
+                && (used.get().containsKey(BoundedCall.ID.name())
+                        || cluster.filter(nodes -> nodes.mayEndWayBack(BoundedCall.ID))
+                                .isPresent());
     }
 
     private boolean mayUse(ProgramId feature, List<NodeId> members) {
@@ -233,7 +244,7 @@ public final class MemberPrograms {
         Optional<Features> reported = peers.features(node);
         return used.get().values().stream()
                 .map(ProgramUse::program)
-                .filter(own.all()::containsKey)
+                .filter(program -> own.all().containsKey(program) || program.equals(BoundedCall.ID))
                 .filter(
                         program ->
                                 !reported.map(features -> features.has(program))
@@ -299,6 +310,9 @@ public final class MemberPrograms {
 
     /** Advises how to give a node a program. */
     String advice(ProgramId program) {
+        if (Programs.isReserved(program.name())) {
+            return "upgrade it";
+        }
         String jar =
                 peers.allFeatures().stream()
                         .map(each -> each.jars().getOrDefault(program, ""))

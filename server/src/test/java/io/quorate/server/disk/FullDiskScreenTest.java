@@ -22,12 +22,11 @@ final class FullDiskScreenTest {
 
     private SpaceEffect effect = SpaceEffect.NONE;
     private long grownBytes;
-    private boolean runsScripts;
     private long nanos;
     private int removals;
     private final FullDiskScreen screen =
             new FullDiskScreen(
-                    command -> new SpaceForecast(effect, grownBytes, runsScripts),
+                    command -> new SpaceForecast(effect, grownBytes),
                     () -> removals++,
                     Runnable::run,
                     () -> nanos);
@@ -105,17 +104,6 @@ final class FullDiskScreenTest {
         assertThat(pass(SpaceEffect.FREES, callOf("resp"))).contains("disk full");
         screen.forgetGrowth();
         assertThat(pass(SpaceEffect.FREES, callOf("resp"))).isEqualTo(PROPOSED);
-    }
-
-    @Test
-    void scriptsEndWhateverTheirTrialsSayWhileDeletionsGoOn() {
-        runsScripts = true;
-        assertThat(pass(SpaceEffect.FREES)).isEqualTo(PROPOSED);
-        screen.refuseScripts(true);
-        assertThat(pass(SpaceEffect.FREES)).contains("for scripts");
-        assertThat(pass(SpaceEffect.NONE)).contains("for scripts");
-        runsScripts = false;
-        assertThat(pass(SpaceEffect.FREES)).isEqualTo(PROPOSED);
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.program.TimeToLive;
+import io.quorate.kv.state.BoundedCall;
 import io.quorate.kv.state.LimitedCall;
 import io.quorate.kv.state.ProgramUse;
 import io.quorate.server.peer.Features;
@@ -156,6 +157,29 @@ class MemberProgramsTest {
         assertThat(members.obstacleToRestore(SECOND, true, BOTH)).as("in use").isEmpty();
         used.put("p", new ProgramUse(SECOND, BOTH));
         assertThat(members.obstacleToRestore(SECOND, false, BOTH)).as("in default").isEmpty();
+    }
+
+    @Test
+    void callsAreBoundedOnceEveryNodeCanAndNoneHoldsTheWayBackOpen() {
+        List<NodeId> group = List.of(SELF);
+        Map<String, ProgramUse> inGroup = new HashMap<>();
+        directory = peers.start(1, 0, LimitedCall.ID, BoundedCall.ID).directory();
+        used.put(LimitedCall.ID.name(), new ProgramUse(LimitedCall.ID, BOTH));
+        MemberPrograms further = new MemberPrograms(directory, Programs.of(), () -> inGroup);
+        further.follow(new MemberPrograms(directory, Programs.of(), () -> used), () -> BOTH);
+
+        assertThat(further.mayBoundCalls(group)).as("beside a silent node").isFalse();
+        directory.introduce(PEER, TestPeers.features(BoundedCall.ID));
+        assertThat(further.mayBoundCalls(group)).as("with kv.allow_downgrade").isFalse();
+        directory.introduce(PEER, TestPeers.features(LimitedCall.ID, BoundedCall.ID));
+        assertThat(further.mayBoundCalls(group)).isTrue();
+
+        directory.introduce(PEER, TestPeers.features(LimitedCall.ID));
+        assertThat(further.mayBoundCalls(group)).as("beside 0.5.0").isFalse();
+        inGroup.put(BoundedCall.ID.name(), new ProgramUse(BoundedCall.ID, group));
+        assertThat(further.mayBoundCalls(group)).as("once it has begun").isTrue();
+        assertThat(further.mayBoundCalls(BOTH)).isFalse();
+        assertThat(further.obstacleToJoin(PEER).orElseThrow()).endsWith("upgrade it");
     }
 
     @Test

@@ -81,12 +81,16 @@ public record LargeUnit(Bytes tag, int size, int heapBytes, int offset, Bytes pi
         return large;
     }
 
+    boolean isLast() {
+        return offset + piece.size() == size;
+    }
+
     /** Stores this piece. If it is the last one, returns the request instead. */
     @Nullable Unit receive(ProgramContext context, CallLimits limits) {
         if (Math.max(size, heapBytes) > limits.bytesMax()) {
             throw limits.tooLarge("the request");
         }
-        if (offset + piece.size() < size) {
+        if (!isLast()) {
             uploads(context).put(key(offset), piece, context.timeMillis() + UPLOAD_MILLIS_MAX);
             return null;
         }

@@ -142,8 +142,9 @@ public final class RespProgram implements BatchProgram {
             Fields.require(!arguments.isEmpty());
             for (Fields in = new Fields(arguments.get(arguments.size() - 1)); in.hasMore(); ) {
                 Unit unit = Unit.decode(in);
-                // The pieces of a large request do not show what it is.
-                if (unit.hasScript() || LargeUnit.in(unit) != null) {
+                LargeUnit large = LargeUnit.in(unit);
+                // The piece that runs a large request does not show what it is.
+                if (large == null ? unit.hasScript() : large.isLast()) {
                     return true;
                 }
             }

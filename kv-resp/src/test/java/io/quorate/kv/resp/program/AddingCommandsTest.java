@@ -92,7 +92,9 @@ class AddingCommandsTest {
         apply(transaction("hset job name send data " + "x".repeat(20_000)));
 
         assertThat(store.tryOut(transaction(commands)).effect()).isEqualTo(expected);
-        assertThat(store.tryOut(transaction(commands)).runsScripts())
+        KvCommand.Run call =
+                LimitedCall.callIn((KvCommand.Run) transaction(commands).action()).orElseThrow();
+        assertThat(new RespProgram().runsScripts(call.arguments()))
                 .isEqualTo(commands.contains("eval"));
     }
 

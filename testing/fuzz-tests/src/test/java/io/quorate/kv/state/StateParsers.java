@@ -138,19 +138,31 @@ public final class StateParsers {
         return Parts.join(KvParsers.rowsOf(POSITION, snapshotOf(applied(log)).bytes));
     }
 
-    /** Each part is an argument of a merged call, which has a limited one within it. */
+    /**
+     * Each part is an argument of a merged or a bounded call, which has a limited one within it.
+     */
     public static Parser wrappedCalls() {
         KvCommand.Run merged =
                 new MergedCall(LimitedCall.of(ECHO), List.of(new MergedCall.Part(1, 2, 1, KEY)))
                         .encode();
         return Parser.of(
-                () -> List.of(Parts.join(merged.arguments())),
+                () ->
+                        List.of(
+                                Parts.join(merged.arguments()),
+                                Parts.join(new BoundedCall(merged, 1).encode().arguments())),
                 input -> {
                     KvCommand.Run run =
                             new KvCommand.Run(
                                     MergedCall.ID, Parts.split(input), KvLimits.DEFAULT, List.of());
+                    KvCommand.Run bounded =
+                            new KvCommand.Run(
+                                    BoundedCall.ID, run.arguments(), run.limits(), List.of());
                     return Parser.unrefused(
-                            () -> List.of(MergedCall.decode(run), LimitedCall.callIn(run)));
+                            () ->
+                                    List.of(
+                                            MergedCall.decode(run),
+                                            LimitedCall.callIn(run),
+                                            LimitedCall.callIn(bounded)));
                 });
     }
 
