@@ -34,7 +34,6 @@ public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
 
     /** Throws a {@link KvClientException} if the cluster does not say. */
     public List<String> names() {
-
         try (KvAdmin admin = KvAdmin.create(endpoints.configForPart(1))) {
             return overview(admin).getNamespacesList().stream()
                     .map(each -> each.getEntry().getName())

@@ -14,6 +14,9 @@ public final class SyncWatch {
     private long seenProgress;
     private long waitedNanos;
 
+    /** Creates the watch of a log in which nothing waits. */
+    public SyncWatch() {}
+
     /**
      * Takes a look at the log.
      *
