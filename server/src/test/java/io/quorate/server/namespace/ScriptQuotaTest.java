@@ -26,12 +26,12 @@ class ScriptQuotaTest {
                             new ProgramId("p", 1), List.of(), KvLimits.DEFAULT, List.of()));
 
     private final Queue<Runnable> log = new ArrayDeque<>();
-    private final ScriptQuota quota = new ScriptQuota(new Room(), 64 * MIB);
+    private final ScriptQuota quota = new ScriptQuota(new FakeRoom(), 64 * MIB);
     private long room = 10 * MIB;
     private boolean isFull;
     private int boundedCalls;
 
-    private final class Room implements ScriptQuota.Room {
+    private final class FakeRoom implements ScriptQuota.Room {
         @Override
         public boolean mustBound(KvCommand.Run call) {
             return true;

@@ -99,7 +99,7 @@ class MemberProgramsTest {
     @Test
     void aVersionThatPreventsADowngradeBeginsOnlyIfNoMemberWantsOne() {
         directory = peers.start(1, 0, FIRST, SECOND, LimitedCall.ID).directory();
-        members = new MemberPrograms(directory, Programs.of(new Second()), () -> used);
+        members = new MemberPrograms(directory, Programs.of(new Lasting("p", 2)), () -> used);
 
         directory.introduce(PEER, TestPeers.features(FIRST, SECOND, LimitedCall.ID));
         assertThat(members.common("p", BOTH)).as("while the peer is down").contains(FIRST);
@@ -136,7 +136,7 @@ class MemberProgramsTest {
     @Test
     void aRestoreBeginsNoVersionThatANodeLacksOrHoldsBack() {
         directory = peers.start(1, 0, FIRST, SECOND, LimitedCall.ID).directory();
-        members = new MemberPrograms(directory, Programs.of(new Second()), () -> used);
+        members = new MemberPrograms(directory, Programs.of(new Lasting("p", 2)), () -> used);
         used.put(LimitedCall.ID.name(), new ProgramUse(LimitedCall.ID, BOTH));
 
         assertThat(members.obstacleToRestore(SECOND, false, BOTH).orElseThrow())
@@ -157,6 +157,19 @@ class MemberProgramsTest {
         assertThat(members.obstacleToRestore(SECOND, true, BOTH)).as("in use").isEmpty();
         used.put("p", new ProgramUse(SECOND, BOTH));
         assertThat(members.obstacleToRestore(SECOND, false, BOTH)).as("in default").isEmpty();
+    }
+
+    @Test
+    void theFirstNamespaceHasEndedTheWayBackToBeforeItsRelease() {
+        ProgramId baseline = new ProgramId("resp", 4);
+        directory = peers.start(1, 0, baseline).directory();
+        members = new MemberPrograms(directory, Programs.of(new Lasting("resp", 4)), () -> used);
+        assertThat(members.common("resp", List.of(SELF))).isEmpty();
+
+        used.put(
+                Features.CATALOG_PROGRAM,
+                new ProgramUse(new ProgramId(Features.CATALOG_PROGRAM, 1), BOTH));
+        assertThat(members.common("resp", List.of(SELF))).contains(baseline);
     }
 
     @Test
@@ -193,17 +206,8 @@ class MemberProgramsTest {
         assertThat(members.obstacleToJoin(PEER)).isEmpty();
     }
 
-    private static final class Second implements KvProgram {
-        @Override
-        public String name() {
-            return SECOND.name();
-        }
-
-        @Override
-        public int version() {
-            return SECOND.version();
-        }
-
+    /** A version that ends the way back. */
+    private record Lasting(String name, int version) implements KvProgram {
         @Override
         public boolean preventsDowngrade() {
             return true;
