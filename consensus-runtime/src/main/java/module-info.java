@@ -32,6 +32,7 @@ module io.quorate.runtime {
     opens io.quorate.runtime.admission;
     opens io.quorate.runtime.backup;
     opens io.quorate.runtime.digest;
+    opens io.quorate.runtime.dual;
     opens io.quorate.runtime.forward;
     opens io.quorate.runtime.group;
     opens io.quorate.runtime.history;

@@ -446,6 +446,20 @@ struct ProgramStatus {
   3: string jar
 }
 
+struct NodeStep {
+  1: i32 node
+  // 0 before the change, and 3 after it; absent if the node does not answer.
+  2: optional i32 step
+}
+
+struct TransportChangeProgress {
+  // The new transport, such as "grpc with TLS".
+  1: string target
+  2: list<NodeStep> nodes
+  // 2 or 3, if the nodes below that step may be restarted with it now; otherwise 0.
+  3: i32 safe_step
+}
+
 // What a node knows of the scheduled backups. Each node looks at the store itself.
 struct BackupProgress {
   // A fingerprint of the folder or URL: the same at all nodes that name the same one.
@@ -575,6 +589,8 @@ struct StatusReply {
   // Whether the digest is of the requested position. It is then the SHA-256 of the state as a
   // snapshot, and compares only with others of that kind.
   160: bool digest_of_snapshot
+  // Present only while the node is at step 1 or 2 of a change of the transport.
+  175: optional TransportChangeProgress transport_change
   // The snapshot, digest and backups on which the replica works. Nodes up to 0.5.0 list none.
   180: list<RunningOperation> operations
 }

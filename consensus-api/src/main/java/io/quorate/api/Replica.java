@@ -267,6 +267,15 @@ public final class Replica implements AutoCloseable {
     }
 
     /**
+     * How far the change of the transport is; empty unless this replica was started with
+     * {@linkplain ReplicaBuilder#transportChange one}. For a group of a {@link ReplicaNode}, ask
+     * {@linkplain ReplicaNode#transportChange the node} instead. Never blocks.
+     */
+    public Optional<TransportChangeStatus> transportChange() {
+        return gate.flatMap(ReplicaRuntime.Gate::transportChange);
+    }
+
+    /**
      * Lets this replica found a new, empty group as soon as a majority of the voters is up,
      * whatever its {@link FoundingRule}. The permission ends when this replica closes, and does
      * nothing if it or a peer that it hears has a history.

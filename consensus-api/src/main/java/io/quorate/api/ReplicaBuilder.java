@@ -32,6 +32,7 @@ public final class ReplicaBuilder {
     private FoundingRule founding = FoundingRule.MAJORITY;
     private ProviderChoice engine = new ProviderChoice(null, Map.of());
     private ProviderChoice transport = new ProviderChoice(null, Map.of());
+    private @Nullable TransportChange transportChange;
     private ProviderChoice storage = new ProviderChoice(DURABLE, Map.of());
     private @Nullable EngineFactory factory;
     private BiFunction<TransportProvider, TransportContext, Transport> transportFactory =
@@ -99,6 +100,15 @@ public final class ReplicaBuilder {
     /** Selects the transport. Settings that are not given keep their defaults. */
     public ReplicaBuilder transport(String name, Map<String, String> settings) {
         transport = new ProviderChoice(name, settings);
+        return this;
+    }
+
+    /**
+     * Starts this replica at a step of a change from the selected transport to another one, or to
+     * other settings for TLS. {@link Replica#transportChange} says when the next step is safe.
+     */
+    public ReplicaBuilder transportChange(TransportChange change) {
+        transportChange = Objects.requireNonNull(change, "change");
         return this;
     }
 
@@ -214,12 +224,12 @@ public final class ReplicaBuilder {
      */
     public Replica start() {
         Part<EngineProvider> engines = engine.of("engine", Providers.engines());
-        Part<TransportProvider> transports = transport.of("transport", Providers.transports());
+        Part<TransportProvider> transports =
+                new TransportChoice(transport, transportChange)
+                        .checked(cluster, self, members.members());
         Part<StorageProvider> storages = storage.of("storage", Providers.storages());
         SettingProblem.refuse(engines.provider().problems(engines.settings(), members));
-        SettingProblem.refuse(
-                transports.provider().fileProblems(transports.settings(), cluster, self));
-        checkAddresses(self, members.members(), transports.provider());
+
         ReplicaRuntime.ReplicaPlan plan =
                 new ReplicaRuntime.ReplicaPlan(
                         new StorageContext(

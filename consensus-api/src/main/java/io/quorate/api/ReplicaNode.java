@@ -358,6 +358,11 @@ public final class ReplicaNode implements AutoCloseable {
         return node.history();
     }
 
+    /** As {@link Replica#transportChange}, for this node and its peers. */
+    public Optional<TransportChangeStatus> transportChange() {
+        return node.transportChange();
+    }
+
     /** The status of the links to all peers. */
     public List<PeerLink> links() {
         return node.links();

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -39,6 +40,7 @@ public final class ReplicaNodeBuilder {
     private ClusterId cluster = new ClusterId("quorate");
     private @Nullable String engine;
     private ProviderChoice transport = new ProviderChoice(null, Map.of());
+    private @Nullable TransportChange transportChange;
     private Map<String, String> storageSettings = Map.of();
     private EngineLimits engineLimits = EngineLimits.DEFAULT;
     private TransportLimits transportLimits = TRANSPORT_LIMITS;
@@ -88,6 +90,12 @@ public final class ReplicaNodeBuilder {
     /** Selects the transport. Settings that are not given keep their defaults. */
     public ReplicaNodeBuilder transport(String name, Map<String, String> settings) {
         transport = new ProviderChoice(name, settings);
+        return this;
+    }
+
+    /** As {@link ReplicaBuilder#transportChange}, for all groups at once. */
+    public ReplicaNodeBuilder transportChange(TransportChange change) {
+        transportChange = Objects.requireNonNull(change, "change");
         return this;
     }
 
@@ -179,7 +187,8 @@ public final class ReplicaNodeBuilder {
      *     failed
      */
     public ReplicaNode start() {
-        Part<TransportProvider> transports = transport.of("transport", Providers.transports());
+        Part<TransportProvider> transports =
+                new TransportChoice(transport, transportChange).checked(cluster, self, nodes);
         Part<StorageProvider> storages =
                 new ProviderChoice("wal", storageSettings).of("storage", Providers.storages());
         engineSettings.forEach(
@@ -188,9 +197,7 @@ public final class ReplicaNodeBuilder {
         if (engine != null) {
             Providers.engines().named(engine);
         }
-        SettingProblem.refuse(
-                transports.provider().fileProblems(transports.settings(), cluster, self));
-        ReplicaBuilder.checkAddresses(self, nodes, transports.provider());
+
         if (nodeLimits.requestBytesMax() / 4 < engineLimits.commandBytesMax()) {
             throw new ConsensusError.Invalid(
                             "requestBytesMax is "

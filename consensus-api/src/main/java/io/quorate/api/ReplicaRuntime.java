@@ -52,6 +52,18 @@ public interface ReplicaRuntime {
     Node startNode(NodePlan plan);
 
     /**
+     * A provider whose transports also have the second port of a change.
+     *
+     * @param main the provider for the members' addresses at this step
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if the change is wrong
+     */
+    TransportProvider withSecondPort(
+            TransportProvider main,
+            Settings settings,
+            TransportChange change,
+            List<Member> members);
+
+    /**
      * The configuration of a replica, after {@link ReplicaBuilder} has checked it. Internal.
      *
      * @param storageContext names the cluster, the node, the engine and the folder
@@ -197,6 +209,16 @@ public interface ReplicaRuntime {
         void found();
 
         HistoryStatus status();
+
+        /** As {@link Replica#transportChange}. */
+        default Optional<TransportChangeStatus> transportChange() {
+            return Optional.empty();
+        }
+
+        /** The concern of a {@link #transportChange}, if there is one. */
+        default List<Concern> changeConcerns() {
+            return transportChange().map(TransportChangeStatus::concern).stream().toList();
+        }
     }
 
     /**
@@ -243,6 +265,8 @@ public interface ReplicaRuntime {
         NodeStatus status();
 
         HistoryStatus history();
+
+        Optional<TransportChangeStatus> transportChange();
 
         List<PeerLink> links();
 

@@ -64,6 +64,9 @@ public final class ReservedGroups {
     /** The requests of a replica that has lost its data, for a state to join again from. */
     public static final int REJOIN = REPAIR + 8;
 
+    /** The notes in which nodes tell each other their steps in a {@link TransportChange}. */
+    public static final int TRANSPORT_CHANGE = REPAIR + 9;
+
     /** Bytes without a meaning, with which a transport tests that a link carries large packets. */
     public static final int PADDING = REPAIR + 31;
 

@@ -20,7 +20,8 @@
  *       {@link SubmitLimits}. {@link ConsensusError} has the reasons and the texts of failures.
  *   <li>Operating a group: {@link GroupAdmin}, {@link Membership}, {@link QuorumRule}, {@link
  *       FoundingRule}. Watching it: {@link EngineStatus}, {@link EngineEvent}, {@link NodeStatus},
- *       {@link BackupStatus}, {@link OperationProgress}, {@link Concern}.
+ *       {@link BackupStatus}, {@link OperationProgress}, {@link Concern}. Changing its transport:
+ *       {@link TransportChange}, {@link TransportChangeStatus}.
  *   <li>Comparing engines on your state machine: {@link BenchmarkWorkload}.
  * </ul>
  *

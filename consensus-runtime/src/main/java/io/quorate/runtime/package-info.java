@@ -16,7 +16,7 @@
  *       admission} refuses an overload, {@code generation} changes its engine, and {@code replica}
  *       connects it to the API.
  *   <li>Between replicas: {@code peer} carries requests, {@code forward} work for the leader, and
- *       {@code transfer} snapshots.
+ *       {@code transfer} snapshots. {@code dual} changes their transport.
  *   <li>Protecting the data: {@code history} keeps groups apart, {@code database} ties a state on
  *       disk to its group, {@code digest} compares states, {@code repair} mends a storage, and
  *       {@code rejoin} replaces a lost one. {@code backup} writes backups, and {@code restore}

@@ -6,8 +6,10 @@ import io.quorate.kv.v1.BackupProgress;
 import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.MemberStatus;
+import io.quorate.kv.v1.NodeStep;
 import io.quorate.kv.v1.ProgramStatus;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.kv.v1.TransportChangeProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -86,6 +88,9 @@ public final class StatusJson {
         if (reply.getApplicationVersionInUse() > 0) {
             object.put("applicationVersionInUse", reply.getApplicationVersionInUse());
         }
+        if (reply.hasTransportChange()) {
+            object.put("transportChange", transportChange(reply.getTransportChange()));
+        }
         if (reply.hasGroup()) {
             object.put("group", reply.getGroup());
         }
@@ -113,6 +118,20 @@ public final class StatusJson {
                 .put("spoolBytes", backup.getSpoolBytes())
                 .put("problem", backup.getProblem().isEmpty() ? null : backup.getProblem())
                 .put("oldKeyMillis", orNull(backup.hasOldKeyMillis(), backup.getOldKeyMillis()));
+    }
+
+    private static Json transportChange(TransportChangeProgress change) {
+        List<Json> nodes = new ArrayList<>();
+        for (NodeStep each : change.getNodesList()) {
+            nodes.add(
+                    new Json()
+                            .put("node", each.getNode())
+                            .put("step", orNull(each.hasStep(), each.getStep())));
+        }
+        return new Json()
+                .put("target", change.getTarget())
+                .put("nodes", nodes)
+                .put("safeStep", orNull(change.getSafeStep() > 0, change.getSafeStep()));
     }
 
     static List<Json> concerns(List<Concern> concerns) {

@@ -71,6 +71,7 @@ public final class GroupStatus {
         replica.failure().ifPresent(failure -> addFailure(status, failure));
         addVersions(status, replica.versions());
         replica.history().id().ifPresent(status::setHistory);
+        replica.transportChange().ifPresent(change -> StatusNotes.transportChange(status, change));
         replica.concerns().forEach(concern -> StatusNotes.concern(status, concern));
         replica.admin()
                 .backupStatus()

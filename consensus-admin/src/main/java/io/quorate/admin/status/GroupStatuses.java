@@ -128,6 +128,9 @@ public final class GroupStatuses implements AutoCloseable {
             HistoryStatus history = node.get().history();
             status.setGroup(group).setHistory(history.id().orElse(""));
             history.concerns().forEach(concern -> StatusNotes.concern(status, concern));
+            node.get()
+                    .transportChange()
+                    .ifPresent(change -> StatusNotes.transportChange(status, change));
         }
     }
 

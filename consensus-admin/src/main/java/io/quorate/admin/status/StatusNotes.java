@@ -2,7 +2,10 @@ package io.quorate.admin.status;
 
 import io.quorate.api.Concern;
 import io.quorate.api.OperationProgress;
+import io.quorate.api.TransportChangeStatus;
+import io.quorate.kv.v1.NodeStep;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.kv.v1.TransportChangeProgress;
 import java.util.Locale;
 
 /** Adds the texts for people to a status: its concerns, and the clauses of its explanation. */
@@ -38,5 +41,20 @@ public final class StatusNotes {
                 .setStep(progress.step())
                 .setBytes(progress.bytes())
                 .setTicks(progress.ticks());
+    }
+
+    /** Adds the fields of a change of the transport, without its concern. */
+    public static void transportChange(StatusReply.Builder status, TransportChangeStatus change) {
+        TransportChangeProgress.Builder progress =
+                status.getTransportChangeBuilder()
+                        .setTarget(change.target())
+                        .setSafeStep(change.safeStep().orElse(0));
+        change.steps()
+                .forEach(
+                        (node, step) -> {
+                            NodeStep.Builder each =
+                                    progress.addNodesBuilder().setNode(node.value());
+                            step.ifPresent(each::setStep);
+                        });
     }
 }

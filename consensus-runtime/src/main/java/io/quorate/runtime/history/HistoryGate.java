@@ -18,7 +18,10 @@ import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
+import io.quorate.api.TransportChangeStatus;
 import io.quorate.api.support.QueuedOnce;
+import io.quorate.runtime.dual.ChangeWatch;
+import io.quorate.runtime.dual.DualTransport;
 import io.quorate.runtime.host.Lanes;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +78,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     private final HistoryHandshake handshake;
     private final Problems problems;
     private final ConnectedNodes connections;
+    private final Optional<ChangeWatch> change;
 
     /** The last hello of each sender since the last poll. */
     private final ConcurrentSkipListMap<NodeId, Hello> hellos = new ConcurrentSkipListMap<>();
@@ -110,6 +114,10 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         this.problems = new Problems(self, setup.onProblem());
         this.connections = new ConnectedNodes(self, list, transport);
         this.membership = list::initial;
+        this.change =
+                transport instanceof DualTransport dual
+                        ? Optional.of(new ChangeWatch(dual, this::links, lanes))
+                        : Optional.empty();
     }
 
     /**
@@ -311,6 +319,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         connections.start(membership.get(), lanes.nanoTime());
         transport.listen(ReservedGroups.HISTORY, EnvelopeListener.prompt(this::onHello));
         transport.start();
+        change.ifPresent(ChangeWatch::start);
         startNanos = lanes.nanoTime();
         isRunning = true;
         wake();
@@ -375,6 +384,11 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     @Override
     public TlsStatus tls() {
         return transport.tls();
+    }
+
+    @Override
+    public Optional<TransportChangeStatus> transportChange() {
+        return change.map(ChangeWatch::status);
     }
 
     @Override

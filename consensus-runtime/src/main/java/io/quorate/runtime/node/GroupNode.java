@@ -13,6 +13,7 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Transport;
+import io.quorate.api.TransportChangeStatus;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.backup.BackupScheduler;
@@ -440,6 +441,11 @@ public final class GroupNode implements ReplicaRuntime.Node {
     @Override
     public HistoryStatus history() {
         return gate.status();
+    }
+
+    @Override
+    public Optional<TransportChangeStatus> transportChange() {
+        return gate.transportChange();
     }
 
     @Override

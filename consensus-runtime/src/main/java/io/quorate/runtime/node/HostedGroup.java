@@ -109,6 +109,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
         this.group = (blank.isPresent() ? builder : forApplication(builder, node, gate)).build();
         this.engine = (SwitchableEngine) group.engine();
         group.addConcerns(() -> admission.concerns(engine.status()));
+        group.addConcerns(gate::changeConcerns);
         engine.addListener(event -> transport.followMembers());
         // The server has its own log and moves its own replicas, and a simulation needs neither.
         if (blank.isEmpty() && node.control().hasThreads()) {

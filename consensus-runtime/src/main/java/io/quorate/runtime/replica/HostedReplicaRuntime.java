@@ -1,12 +1,19 @@
 package io.quorate.runtime.replica;
 
+import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineFactory;
 import io.quorate.api.EngineProvider;
+import io.quorate.api.Member;
 import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.SettingProblem;
+import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.SubmitLimits;
+import io.quorate.api.TransportChange;
+import io.quorate.api.TransportProvider;
+import io.quorate.runtime.dual.DualTransportProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
 import io.quorate.runtime.group.Group;
@@ -14,6 +21,7 @@ import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.node.NodeStart;
 import io.quorate.runtime.repair.RepairableGroup;
 import io.quorate.runtime.session.ReplicaSessions;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -65,6 +73,24 @@ public final class HostedReplicaRuntime implements ReplicaRuntime {
     @Override
     public Node startNode(NodePlan plan) {
         return new NodeStart(plan).start();
+    }
+
+    @Override
+    public TransportProvider withSecondPort(
+            TransportProvider main,
+            Settings settings,
+            TransportChange change,
+            List<Member> members) {
+        DualTransportProvider dual = new DualTransportProvider(main, change);
+        List<SettingProblem> problems = dual.changeProblems(settings, members);
+        if (!problems.isEmpty()) {
+            SettingProblem problem = problems.get(0);
+            String what = problem.key().equals("to") ? "transport" : "port offset";
+            throw new ConsensusError.Invalid(
+                            "the %s of the transport change %s".formatted(what, problem.problem()))
+                    .asException();
+        }
+        return dual;
     }
 
     /**

@@ -175,6 +175,7 @@ final class ReplicaStart {
         RemovalWatch.addTo(group, () -> false);
         plan.listeners().forEach(group::addListener);
         group.addConcerns(() -> gate.status().concerns());
+        group.addConcerns(gate::changeConcerns);
         group.addConcerns(() -> dataLoss(group));
         start(group, store.unusedHistory().filter(any -> mayRejoin));
         notice.close();
