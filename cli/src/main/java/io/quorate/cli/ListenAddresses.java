@@ -8,6 +8,7 @@ import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.FrontEndAddresses;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
+import io.quorate.server.config.TransportChangeConfig;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -109,7 +110,12 @@ final class ListenAddresses {
         for (String address : all) {
             HostPort.findLenient(address).ifPresent(addresses::add);
         }
-        forPeers(config).ifPresent(addresses::add);
+        forPeers(config)
+                .ifPresent(
+                        main -> {
+                            addresses.add(main);
+                            TransportChangeConfig.secondPort(config).ifPresent(addresses::add);
+                        });
         return addresses;
     }
 

@@ -3,6 +3,7 @@ package io.quorate.server.config;
 import io.quorate.api.ClusterId;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.HostPort;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Provider;
 import io.quorate.api.Setting;
@@ -164,6 +165,7 @@ public final class ConfigReader {
             }
             if (!standalone) {
                 schema.providers(Part.ENGINE).all().forEach(this::warnOfOtherEngine);
+                checkTransportChange(members);
             }
             schema.protocols.forEach(this::checkSettings);
             checkBackups();
@@ -227,6 +229,20 @@ public final class ConfigReader {
             }
         }
 
+        private void checkTransportChange(MemberTables members) {
+            if (faulty.stream().anyMatch(key -> key.startsWith("transport"))) {
+                return;
+            }
+            List<Member> all = members.members().stream().map(Config.MemberConfig::member).toList();
+            chosen(Part.TRANSPORT)
+                    .map(
+                            old ->
+                                    TransportChangeConfig.problems(
+                                            values, (TransportProvider) old, all))
+                    .orElse(List.of())
+                    .forEach(problem -> mistake(problem.key(), problem.problem()));
+        }
+
         private void checkBackups() {
             if (faulty.stream().noneMatch(key -> key.startsWith(BackupConfig.PREFIX))) {
                 BackupConfig.problems(values)
@@ -255,7 +271,11 @@ public final class ConfigReader {
             }
             Optional<String> problem = setting.problem(value.text());
             if (problem.isPresent()) {
-                mistake(key, problem.get() + ", not '" + value.text() + "'");
+                String advice =
+                        key.equals(TransportChangeConfig.STEP)
+                                ? TransportChangeConfig.LAST_STEP
+                                : "";
+                mistake(key, problem.get() + ", not '" + value.text() + "'" + advice);
             } else if (setting.type() == Setting.Type.PATH && startsWithHome(value.text())) {
                 mistake(key, "begins with '~', which only a shell knows: write the full path");
             } else if (setting.type() == Setting.Type.PATH && value.isInFile()) {

@@ -110,6 +110,9 @@ public final class ConfigReference {
                 parts.put(heading(part, provider, prefix), own);
             }
         }
+        for (String transport : Part.TRANSPORT.providers().names()) {
+            left.removeAll(startingWith(TransportChangeConfig.prefixOf(transport), left));
+        }
         while (!left.isEmpty()) {
             String key = left.get(0).key();
             String group = key.substring(0, key.indexOf('.') + 1);

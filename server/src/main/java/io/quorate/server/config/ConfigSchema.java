@@ -100,7 +100,8 @@ final class ConfigSchema {
                         serverSettings(),
                         securitySettings(),
                         logSettings(),
-                        BackupConfig.settings())
+                        BackupConfig.settings(),
+                        TransportChangeConfig.settings(providers(Part.TRANSPORT)))
                 .flatMap(List::stream)
                 .forEach(this::add);
         for (KvFrontEndProvider protocol : protocols) {
@@ -453,6 +454,9 @@ final class ConfigSchema {
             if (part.key().equals(key)) {
                 return providers(part).names();
             }
+        }
+        if (key.equals(TransportChangeConfig.TO)) {
+            return providers(Part.TRANSPORT).names();
         }
         return key.equals(HTTP_LISTEN) ? List.of(NodeConfigs.OFF) : List.of();
     }

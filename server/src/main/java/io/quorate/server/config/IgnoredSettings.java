@@ -15,7 +15,12 @@ import java.util.stream.Stream;
  */
 final class IgnoredSettings {
     private static final List<String> PREFIXES_OF_CLUSTERS =
-            List.of("cluster.found", "consensus.", "transport.", "storage.");
+            List.of(
+                    "cluster.found",
+                    "consensus.",
+                    "transport.",
+                    TransportChangeConfig.PREFIX,
+                    "storage.");
 
     private final ConfigSchema schema;
     private final Map<String, String> values;
@@ -35,6 +40,7 @@ final class IgnoredSettings {
             ignored.reportOtherProviders(Part.STORE);
         } else {
             List.of(Part.values()).forEach(ignored::reportOtherProviders);
+            ignored.reportUnusedChange();
         }
         if (members.stream().noneMatch(ignored::listensAtOwnAddress)) {
             ignored.report(
@@ -70,6 +76,23 @@ final class IgnoredSettings {
                         "while the %s is '%s'"
                                 .formatted(part.name().toLowerCase(Locale.ROOT), chosen),
                         key -> key.startsWith(part.key(other, "")));
+            }
+        }
+    }
+
+    private void reportUnusedChange() {
+        if (TransportChangeConfig.step(values) == 0) {
+            report(
+                    "while " + TransportChangeConfig.STEP + " is 0",
+                    key -> key.startsWith(TransportChangeConfig.PREFIX));
+            return;
+        }
+        String chosen = text(TransportChangeConfig.TO);
+        for (String other : schema.providers(Part.TRANSPORT).names()) {
+            if (!other.equals(chosen)) {
+                report(
+                        "while the new transport is '" + chosen + "'",
+                        key -> key.startsWith(TransportChangeConfig.prefixOf(other)));
             }
         }
     }

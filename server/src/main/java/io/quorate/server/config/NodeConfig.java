@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * @param self its node ID
  * @param members all members, itself among them
  * @param engine the name of the engine that a new cluster begins with
- * @param transport the transport's name
+ * @param transport the name of the transport at the member's address
  * @param storage the name of the storage for the consensus log
  * @param store the name of the key-value store
  * @param settings the settings given to these parts, by {@code engine}, {@code transport}, {@code

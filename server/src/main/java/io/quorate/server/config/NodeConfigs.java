@@ -9,6 +9,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Provider;
 import io.quorate.api.Setting;
 import io.quorate.api.Settings;
+import io.quorate.api.TransportChange;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.protocol.FrontEndContext.ClientCertificates;
 import io.quorate.kv.protocol.KvFrontEndProvider;
@@ -64,6 +65,10 @@ public final class NodeConfigs {
             Provider provider = part.providers().named(config.text(part.key()));
             settings.put(part, part.given(provider, config.values()));
         }
+        // From step 2 of a change on, the member's address has the new transport.
+        Optional<TransportChange> moved =
+                TransportChangeConfig.of(config.values()).filter(change -> change.step() == 2);
+        moved.ifPresent(change -> settings.put(Part.TRANSPORT, change.settings()));
         KvLimits sizes = kvLimits(config, typed, mode);
         return new NodeConfig(
                 mode,
@@ -71,7 +76,7 @@ public final class NodeConfigs {
                 self,
                 members,
                 config.text(ConfigSchema.ENGINE),
-                config.text(ConfigSchema.TRANSPORT),
+                moved.map(TransportChange::transport).orElse(config.text(ConfigSchema.TRANSPORT)),
                 config.text(ConfigSchema.STORAGE),
                 config.text(ConfigSchema.STORE),
                 settings,

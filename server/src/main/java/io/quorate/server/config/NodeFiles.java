@@ -8,6 +8,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
+import io.quorate.api.TransportChange;
 import io.quorate.api.TransportProvider;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
@@ -154,20 +155,29 @@ public final class NodeFiles {
         if (config.isStandalone() || transport.isEmpty() || !hasClusterName()) {
             return;
         }
-        TransportProvider provider = transport.get();
-        Settings settings = Part.TRANSPORT.settings(provider, config.values());
+        Optional<TransportChange> change = TransportChangeConfig.of(config.values());
+        if (change.isEmpty() || change.get().step() == 1) {
+            TransportProvider old = transport.get();
+            checkPeers(
+                    old,
+                    Part.TRANSPORT.settings(old, config.values()),
+                    Part.TRANSPORT.key(old, ""));
+        }
+        if (change.isPresent()) {
+            TransportProvider to = Providers.transports().named(change.get().transport());
+            checkPeers(
+                    to,
+                    Settings.of(to, change.get().settings()),
+                    TransportChangeConfig.prefixOf(to.name()));
+        }
+    }
+
+    private void checkPeers(TransportProvider provider, Settings settings, String prefix) {
         ClusterId cluster = new ClusterId(config.text(ConfigSchema.CLUSTER));
         provider.fileProblems(settings, cluster, self)
-                .forEach(
-                        problem ->
-                                mistake(
-                                        Part.TRANSPORT.key(provider, problem.key()),
-                                        problem.problem()));
+                .forEach(problem -> mistake(prefix + problem.key(), problem.problem()));
         provider.certificates(settings, cluster, self)
-                .forEach(
-                        each ->
-                                certificates.putIfAbsent(
-                                        each, Part.TRANSPORT.key(provider, "tls_certificate")));
+                .forEach(each -> certificates.putIfAbsent(each, prefix + "tls_certificate"));
     }
 
     private boolean hasClusterName() {

@@ -3,6 +3,7 @@ package io.quorate.server.config;
 import io.quorate.api.HostPort;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.TransportChange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -70,15 +71,40 @@ public final class NodePorts {
      *     node's own machine can resolve
      */
     private Optional<Mistake> exposure(boolean ofNumericHost) {
-        Map<String, String> transport = node.settingsOf(Part.TRANSPORT);
+        Optional<TransportChange> change = TransportChangeConfig.of(config.values());
+        // At step 2, the main port has the settings of the second, which name the right keys.
+        return change.flatMap(
+                        to ->
+                                exposure(
+                                        secondPort(),
+                                        to.settings(),
+                                        TransportChangeConfig.prefixOf(to.transport()),
+                                        ofNumericHost))
+                .or(
+                        () ->
+                                exposure(
+                                        peerAddress(),
+                                        node.settingsOf(Part.TRANSPORT),
+                                        "transport." + node.transport() + ".",
+                                        ofNumericHost));
+    }
+
+    private Optional<HostPort> secondPort() {
+        return config.isStandalone() ? Optional.empty() : TransportChangeConfig.secondPort(node);
+    }
+
+    private Optional<Mistake> exposure(
+            Optional<HostPort> port,
+            Map<String, String> transport,
+            String prefix,
+            boolean ofNumericHost) {
         if (!transport.getOrDefault("tls_certificate", "").isEmpty()
+                || !transport.containsKey("insecure")
                 || "true".equals(transport.get("insecure"))) {
             return Optional.empty();
         }
-        String prefix = "transport." + node.transport() + ".";
         String key = transport.getOrDefault("bind", "").isEmpty() ? PEER_ADDRESS : prefix + "bind";
-        return peerAddress()
-                .map(HostPort::host)
+        return port.map(HostPort::host)
                 .filter(host -> !HostPort.isLoopback(host))
                 .filter(host -> host.matches("[0-9.]+|.*:.*") == ofNumericHost)
                 .map(
@@ -103,6 +129,11 @@ public final class NodePorts {
                                         at.listen()));
         addresses.put(keyOf(ConfigSchema.HTTP_LISTEN, "http_address"), node.httpAddress());
 
+        secondPort()
+                .ifPresent(
+                        address ->
+                                addresses.put(
+                                        TransportChangeConfig.PORT_OFFSET, address.toString()));
         Map<String, String> owners = new HashMap<>();
         List<Mistake> mistakes = new ArrayList<>();
         addresses.forEach(

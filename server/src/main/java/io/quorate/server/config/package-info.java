@@ -15,7 +15,7 @@
  *       and {@code IgnoredSettings} for settings without effect.
  *   <li>Parts of a node's config: {@link ClientAccess}, {@link FrontEndAddresses}, {@link
  *       NodeFolder}, {@link AuditConfig}, {@link BackupConfig}, {@link LogConfig}, {@link
- *       MeterConfig}.
+ *       MeterConfig}, {@link TransportChangeConfig}.
  *   <li>Defaults that depend on the machine, such as the limits of clients: {@link ProcessLimits},
  *       {@code HeapDefaults}.
  *   <li>The manual: {@link ConfigReference} generates the reference page.

@@ -1,5 +1,6 @@
 package io.quorate.server.history;
 
+import io.quorate.admin.status.StatusNotes;
 import io.quorate.api.HistoryStatus;
 import io.quorate.api.HistoryStatus.Problem;
 import io.quorate.kv.v1.StatusReply;
@@ -19,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes an operator's request to found a cluster to the gate, and reports the node's history and
- * its problems in the status.
+ * Passes an operator's request to found a cluster to the gate, and reports what the gate knows in
+ * the status: the node's history, its problems, and a change of the transport.
  */
 @Singleton
 @Replicated
@@ -107,6 +108,12 @@ final class HistoryService implements NodeService, StatusPart {
                     advice.remedy,
                     advice.command);
         }
+        gate.transportChange()
+                .ifPresent(
+                        change -> {
+                            StatusNotes.transportChange(status, change);
+                            StatusNotes.concern(status, change.concern());
+                        });
     }
 
     private record Advice(ConcernKind kind, String remedy, String command) {}

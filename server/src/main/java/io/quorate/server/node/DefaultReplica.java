@@ -5,7 +5,6 @@ import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
-import io.quorate.api.Providers;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
 import io.quorate.kv.KvStore;
@@ -20,6 +19,7 @@ import io.quorate.server.access.Gate;
 import io.quorate.server.backup.NodeBackups;
 import io.quorate.server.config.BackupConfig;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.TransportChangeConfig;
 import io.quorate.server.digest.DigestThread;
 import io.quorate.server.frontend.PortOpener;
 import io.quorate.server.group.Consensus;
@@ -126,7 +126,7 @@ final class DefaultReplica {
                         Objects.hash(log.storage().incarnation(), System.nanoTime()));
         Group group =
                 GroupBuilder.of(context, first, engines)
-                        .addresses(Providers.transports().named(config.transport())::addressProblem)
+                        .addresses(TransportChangeConfig.provider(config)::addressProblem)
                         .build();
         transport.guard(() -> group.engine().status().membership(), group::stopFor);
         return Consensus.of(group, group::start, group::close);

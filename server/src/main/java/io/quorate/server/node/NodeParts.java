@@ -20,6 +20,7 @@ import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.config.Part;
 import io.quorate.server.config.ProcessLimits;
+import io.quorate.server.config.TransportChangeConfig;
 import io.quorate.server.kv.CommandCheck;
 import io.quorate.server.repair.NodeRepair;
 import java.util.Optional;
@@ -112,7 +113,7 @@ public record NodeParts(NodeConfig config) implements NodeRepair.Parts {
 
     private Transport connect(UUID incarnation, String firstEngine, int payloadBytesMax) {
         Engines engines = Engines.onClassPath(config::engineSettings);
-        TransportProvider provider = Providers.transports().named(config.transport());
+        TransportProvider provider = TransportChangeConfig.provider(config);
         TransportLimits usual = TransportLimits.DEFAULT;
         long queueBytes = ProcessLimits.current().scaled(usual.queueBytesMax());
         TransportLimits limits =

@@ -51,6 +51,9 @@ public enum ConcernKind {
     SETTINGS_DIFFER,
     /** A change of engine makes no progress. */
     ENGINE_CHANGE,
+
+    /** A change of the transport, or of its TLS, is not complete. */
+    TRANSPORT_CHANGE,
     /**
      * A running member stays behind its leader, or applies commands far more slowly than they are
      * decided.
