@@ -1,6 +1,7 @@
 package io.quorate.spring;
 
 import io.quorate.api.FoundingRule;
+import io.quorate.api.TransportChange;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +28,17 @@ record QuorateProperties(
         @Nullable String storage,
         @DefaultValue Map<String, Map<String, String>> engines,
         @DefaultValue Map<String, Map<String, String>> transports,
+        @Nullable Change transportChange,
         @DefaultValue Map<String, Map<String, String>> storages,
         @DefaultValue Map<String, String> admin,
         @DefaultValue Map<String, String> backup,
         @DefaultValue Submit submit) {
+
+    record Change(
+            @Nullable Integer step,
+            @Nullable String to,
+            @DefaultValue("" + TransportChange.PORT_OFFSET) int portOffset,
+            @DefaultValue Map<String, String> settings) {}
 
     record Submit(
             @Nullable Duration timeout,

@@ -8,6 +8,7 @@ import io.quorate.api.NodeStatus;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateComparison;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,7 +134,9 @@ final class ReplicaJson {
         details.put("asleep", status.asleep());
         details.put("failed", status.failed());
         worstBackup(node).ifPresent(backup -> details.put("backup", backup));
-        putConcerns(node.history().concerns(), details);
+        List<Concern> concerns = new ArrayList<>(node.history().concerns());
+        node.transportChange().ifPresent(change -> concerns.add(change.concern()));
+        putConcerns(concerns, details);
         return details;
     }
 }

@@ -15,6 +15,7 @@ import io.quorate.api.ReplicaNodeBuilder;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.SubmitLimits;
+import io.quorate.api.TransportChange;
 import io.quorate.api.TransportProvider;
 import io.quorate.api.support.DigestInterval;
 import io.quorate.api.support.TypedText;
@@ -56,6 +57,7 @@ record ReplicaSetup(QuorateProperties properties) {
         setCluster(builder::cluster);
         setAdmin(builder::admin);
         backups().ifPresent(builder::backups);
+        transportChange().ifPresent(builder::transportChange);
         return builder;
     }
 
@@ -83,6 +85,7 @@ record ReplicaSetup(QuorateProperties properties) {
         setCluster(builder::cluster);
         setAdmin(builder::admin);
         backups().ifPresent(builder::backups);
+        transportChange().ifPresent(builder::transportChange);
         return builder;
     }
 
@@ -92,6 +95,32 @@ record ReplicaSetup(QuorateProperties properties) {
 
     private PartProperties<TransportProvider> transports() {
         return new PartProperties<>("transport", Providers.transports(), properties.transports());
+    }
+
+    /** Step 0 turns the change off, as a profile may need to. */
+    private Optional<TransportChange> transportChange() {
+        QuorateProperties.Change given = properties.transportChange();
+        if (given == null || Objects.equals(given.step(), 0)) {
+            return Optional.empty();
+        }
+        Integer step = given.step();
+        String name = given.to();
+        if (step == null || name == null) {
+            throw PropertyChecks.invalid(
+                    "transport-change",
+                    "it needs both 'step', 1 or 2, and the new transport in 'to'");
+        }
+        TransportProvider to =
+                PropertyChecks.parsed(
+                        "transport-change.to", () -> Providers.transports().named(name));
+        Map<String, String> settings =
+                PropertyChecks.parsed(
+                        "transport-change.settings",
+                        () -> PartProperties.settings(to, given.settings()));
+        return Optional.of(
+                PropertyChecks.parsed(
+                        "transport-change",
+                        () -> new TransportChange(step, to.name(), settings, given.portOffset())));
     }
 
     private PartProperties<StorageProvider> storages() {

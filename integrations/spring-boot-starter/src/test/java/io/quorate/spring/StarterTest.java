@@ -146,6 +146,8 @@ class StarterTest {
                     transports.thrift.compression=zstd | quorate.transports.thrift: the transport is 'grpc'
                     storages.wal.size=1 | quorate.storages.wal: 'wal' has no setting 'size'
                     admin.users=users.toml | quorate.admin.listen: it is missing
+                    transport-change.to=thrift | quorate.transport-change: it needs both
+                    transport-change.stpe=1 | quorate.transport-change.stpe
                     digest-interval=1s | quorate.digest-interval: the digest interval must be
                     submit.timeout=0s | quorate.submit: timeout must be
                     """)
@@ -154,6 +156,25 @@ class StarterTest {
                 .withPropertyValues("quorate." + property)
                 .run(context -> assertThat(context).getFailure().hasStackTraceContaining(message));
         assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void aChangeOfTheTransportOpensASecondPortAndIsAConcern() throws IOException {
+        List<Integer> ports = UnusedPorts.find(2).stream().sorted().toList();
+        application
+                .withPropertyValues(
+                        "quorate.members=127.0.0.1:" + ports.get(0),
+                        "quorate.transport-change.step=1",
+                        "quorate.transport-change.to=thrift",
+                        "quorate.transport-change.port-offset=" + (ports.get(1) - ports.get(0)),
+                        "quorate.transport-change.settings.connect-timeout=5s")
+                .run(
+                        context -> {
+                            new Socket(InetAddress.getLoopbackAddress(), ports.get(1)).close();
+                            assertThat(health(context).getDetails().get("concerns"))
+                                    .asString()
+                                    .contains("to thrift without TLS", "step 2 is safe");
+                        });
     }
 
     @Test
