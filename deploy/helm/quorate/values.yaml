@@ -45,6 +45,15 @@ tls:
   # With a Secret: whether clients and the pages use TLS too.
   clients: true
 
+# Changes the transport between the nodes, or turns its TLS on or off, in three upgrades.
+transportChange:
+  # 1 or 2; 0 for no change.
+  step: 0
+  # The new transport. If empty, the present one.
+  to: ""
+  # A Secret as in tls.secret. If empty, the new transport has no TLS.
+  tlsSecret: ""
+
 users:
   # A Secret with the users file in the key users, an admin's token in admin.token and, for the
   # ServiceMonitor, a token in monitor.token. It needs TLS for clients.

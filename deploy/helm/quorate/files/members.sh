@@ -1,8 +1,9 @@
 #!/bin/sh
 # Runs in the Jobs: members.sh check | join | await
-# CLUSTER, NODES, REMOVED, PROTECTION and CONFIG are what the values ask for. During 'check', /etc/quorate
-# still describes the release as it runs. Each line of NODES has a pod, its node's number and role,
-# and its addresses for peers and clients.
+# CLUSTER, NODES, REMOVED, PROTECTION, PORTS and CONFIG are what the values ask for. During 'check',
+# /etc/quorate still describes the release as it runs. Each line of NODES has a pod, its node's
+# number and role, and its addresses for peers and clients. PORTS has the step of a transportChange,
+# and the transports at the main port and at the second one.
 set -eu
 
 quorate=/opt/quorate/bin/quorate
@@ -58,6 +59,34 @@ check_config() {
     "$quorate" config check /tmp/quorate.toml || fail "the new config has mistakes: correct settings"
 }
 
+# A restarted pod must share a port with those that still run, and that port must work.
+check_transport() {
+    read -r step main second <<END
+$PORTS
+END
+    # An earlier chart does not say what it runs, but has no second port.
+    read -r old_step old_main old_second <<END
+$(cat /etc/quorate/ports 2>/dev/null || { [ "$step" = 2 ] && echo "0 unknown" || echo "0 $main"; })
+END
+    [ "$main" = "$old_main" ] || [ "${second:-none}" = "$old_second" ] ||
+        fail "nodes with $main could not talk to those that run with $old_main: take the steps of" \
+            "transportChange in order, or accept an outage with --no-hooks"
+    case "$old_step to $step" in
+    "1 to 2") ;;
+    "2 to 0")
+        step=3
+        ! is_in tls.clients "$PROTECTION" || is_in tls.clients "$(cat /etc/quorate/protection)" ||
+            fail "this step would also turn on TLS for clients: set tls.clients to false, and" \
+                "turn it on in a later upgrade"
+        ;;
+    *) return 0 ;;
+    esac
+    if ! "$quorate" status --json | grep -q "\"safeStep\":$step"; then
+        "$quorate" status || true
+        fail "step $step of the transportChange is not safe yet: mend what the status names, and upgrade again"
+    fi
+}
+
 # Kubernetes restarts the pods from the last to the first, and does not look at earlier ones.
 check_restarts() {
     set --
@@ -111,6 +140,7 @@ check() {
                 "removedNodes in a helm upgrade."
         leaving="$node $leaving"
     done
+    check_transport
     check_restarts
     [ -n "$leaving" ] || return 0
     remove_leaving

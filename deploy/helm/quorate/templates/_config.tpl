@@ -9,11 +9,29 @@
 {{- end -}}
 {{- end -}}
 
+{{- define "quorate.transport" -}}
+{{- $given := dict -}}
+{{- include "quorate.flatten" (dict "from" .Values.settings "to" $given "prefix" "") -}}
+{{- get $given "consensus.transport" | default "grpc" | lower -}}
+{{- end -}}
+
+{{- define "quorate.newTransport" -}}
+{{- .Values.transportChange.to | default (include "quorate.transport" .) -}}
+{{- end -}}
+
+{{/* The step of a change, and what the nodes speak at their main port and at their second one. */}}
+{{- define "quorate.peerPorts" -}}
+{{- $change := .Values.transportChange -}}
+{{- $old := print (include "quorate.transport" .) (.Values.tls.secret | empty | ternary "" "+tls") -}}
+{{- $new := print (include "quorate.newTransport" .) ($change.tlsSecret | empty | ternary "" "+tls") -}}
+{{- index (list (print "0 " $old) (print "1 " $old " " $new) (print "2 " $new " " $new)) (int $change.step) -}}
+{{- end -}}
+
 {{/* The config without its members. A change of it restarts the pods. */}}
 {{- define "quorate.settings" -}}
 {{- $given := dict -}}
 {{- include "quorate.flatten" (dict "from" .Values.settings "to" $given "prefix" "") -}}
-{{- $peers := print "transport." (get $given "consensus.transport" | default "grpc" | lower) -}}
+{{- $peers := print "transport." (include "quorate.transport" .) -}}
 {{- $own := dict
       "cluster.name" (include "quorate.cluster" .)
       "cluster.founding" "all"
@@ -33,6 +51,19 @@
 {{- end -}}
 {{- if not .Values.tls.secret -}}
   {{- $_ := set $own (print $peers ".insecure") true -}}
+{{- end -}}
+{{- if .Values.transportChange.step -}}
+  {{- $new := print "transport_change." (include "quorate.newTransport" .) -}}
+  {{- $_ := set $own "transport_change.step" (int .Values.transportChange.step) -}}
+  {{- $_ := set $own "transport_change.to" (include "quorate.newTransport" .) -}}
+  {{- $_ := set $own (print $new ".bind") "0.0.0.0" -}}
+  {{- if .Values.transportChange.tlsSecret -}}
+    {{- range $key, $file := $files -}}
+      {{- $_ := set $own (print $new "." $key) (print "/etc/quorate-new-tls/" $file) -}}
+    {{- end -}}
+  {{- else -}}
+    {{- $_ := set $own (print $new ".insecure") true -}}
+  {{- end -}}
 {{- end -}}
 {{- if include "quorate.clientTls" . -}}
   {{- /* The command reads this too, in Jobs that do not get the nodes' keys. */ -}}
@@ -66,7 +97,7 @@
   {{- end -}}
 {{- end -}}
 
-{{- $reserved := "^(cluster|deployment)\\.|listen$|\\.tls_(certificate|key|trust)$|^server\\.(users|zone|admin)$|^http\\.tls$|^backup\\.(folder|url)$|^consensus\\.(storage|storage_type|transport_type)$|^database\\." -}}
+{{- $reserved := "^(cluster|deployment)\\.|listen$|\\.tls_(certificate|key|trust)$|^server\\.(users|zone|admin)$|^http\\.tls$|^backup\\.(folder|url)$|^consensus\\.(storage|storage_type|transport_type)$|^database\\.|^transport_change\\.(step|to|port_offset)$" -}}
 {{- range $key, $_ := $given -}}
   {{- if or (hasKey $own $key) (regexMatch $reserved $key) -}}
     {{- fail (printf "settings has %s, which the chart decides: remove it, and see values.yaml for the value that sets it" $key) -}}

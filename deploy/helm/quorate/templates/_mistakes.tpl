@@ -14,8 +14,17 @@
 {{- if and $v.users.secret (not (include "quorate.clientTls" .)) -}}
   {{- fail "users.secret needs tls.secret and tls.clients, since tokens are sent only over TLS" -}}
 {{- end -}}
+{{- with $v.transportChange -}}
+  {{- if eq (int .step) 3 -}}
+    {{- fail "step 3 has no transportChange: remove it, and put its values into settings.consensus.transport and tls.secret" -}}
+  {{- else if and (not .step) (or .to .tlsSecret) -}}
+    {{- fail "transportChange has no effect at step 0: set transportChange.step, or remove its other values" -}}
+  {{- else if and (eq (int .step) 1) (eq (include "quorate.newTransport" $) (include "quorate.transport" $)) (eq .tlsSecret $v.tls.secret) -}}
+    {{- fail "transportChange would change nothing: keep settings.consensus.transport and tls.secret as they were until step 3" -}}
+  {{- end -}}
+{{- end -}}
 {{- range $v.service.extraPorts -}}
-  {{- if has (int .) (list 7001 9400 50051 6379 2379 9090) -}}
+  {{- if has (int .) (list 7001 7101 9400 50051 6379 2379 9090) -}}
     {{- fail (printf "service.extraPorts has %d, which is one of the chart's own ports: choose another, or set it in protocols" (int .)) -}}
   {{- end -}}
 {{- end -}}

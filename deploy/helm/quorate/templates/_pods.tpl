@@ -80,6 +80,9 @@ volumeMounts:
   {{- if .Values.tls.secret }}
   - {name: tls, mountPath: /etc/quorate-tls, readOnly: true}
   {{- end }}
+  {{- if .Values.transportChange.tlsSecret }}
+  - {name: new-tls, mountPath: /etc/quorate-new-tls, readOnly: true}
+  {{- end }}
   {{- if or .Values.backup.s3.secret .Values.backup.s3.caSecret }}
   - {name: s3, mountPath: /etc/quorate-s3, readOnly: true}
   {{- end }}
@@ -123,6 +126,7 @@ template:
           - {name: NODES, value: {{ include "quorate.nodeLines" . | quote }}}
           - {name: REMOVED, value: {{ include "quorate.removed" . | quote }}}
           - {name: PROTECTION, value: {{ include "quorate.protection" . | quote }}}
+          - {name: PORTS, value: {{ include "quorate.peerPorts" . | quote }}}
           - {name: TIMEOUT, value: {{ int .Values.jobs.timeoutSeconds | quote }}}
           {{- /* A config may depend on the nodes' own variables and plugins, which a Job lacks. */}}
           {{- if and (eq .step "check") (not .Values.env) }}

@@ -10,7 +10,10 @@ data:
   cluster: {{ include "quorate.cluster" . | quote }}
   nodes: |
     {{- include "quorate.nodeLines" . | nindent 4 }}
-  protection: {{ include "quorate.protection" . | quote }}
+  {{- /* Step 3 of a change to a transport without TLS drops tls.secret on purpose. */}}
+  {{- $endsTls := and (eq (int .Values.transportChange.step) 2) (not .Values.transportChange.tlsSecret) }}
+  protection: {{ include "quorate.protection" . | trimPrefix (ternary "tls.secret " "" $endsTls) | quote }}
+  ports: {{ include "quorate.peerPorts" . | quote }}
   removed: {{ include "quorate.removed" . | quote }}
   node.sh: |
     {{- .Files.Get "files/node.sh" | trim | nindent 4 }}

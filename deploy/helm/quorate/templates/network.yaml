@@ -54,6 +54,8 @@ spec:
             matchLabels: {{- include "quorate.nodeLabels" . | nindent 14 }}
       ports:
         - port: 7001
+        # The second port of a transportChange. Pods still use it while step 3 restarts them.
+        - port: 7101
     - from:
         - podSelector: {}
         {{- with .Values.networkPolicy.clients }}

@@ -107,6 +107,10 @@ spec:
         - name: tls
           secret: {secretName: {{ quote . }}, defaultMode: 0440}
         {{- end }}
+        {{- with .Values.transportChange.tlsSecret }}
+        - name: new-tls
+          secret: {secretName: {{ quote . }}, defaultMode: 0440}
+        {{- end }}
         {{- if or .Values.backup.s3.secret .Values.backup.s3.caSecret }}
         - name: s3
           projected:

@@ -2,6 +2,7 @@ package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -35,8 +36,23 @@ class ChartScaleDownTest {
     })
     void undoesTheDrainOfNodesThatStay(String step, String mishap, int exit, String last)
             throws Exception {
+        Process job =
+                check(
+                        directory,
+                        COMMAND,
+                        Map.of(
+                                "REMOVED", "2 3", "PORTS", "0 grpc", "STEP", step, "MISHAP",
+                                mishap));
+
+        assertThat(job.waitFor()).isEqualTo(exit);
+        assertThat(directory.resolve("last")).hasContent(last);
+    }
+
+    /** Starts the Job's check for a release with node 1, with a script as the command. */
+    static Process check(Path directory, String command, Map<String, String> variables)
+            throws IOException {
         Files.setPosixFilePermissions(
-                Files.writeString(directory.resolve("quorate"), COMMAND),
+                Files.writeString(directory.resolve("quorate"), command),
                 PosixFilePermissions.fromString("rwx------"));
         for (String name : List.of("cluster", "protection", "removed", "nodes")) {
             Files.createFile(directory.resolve(name));
@@ -48,21 +64,8 @@ class ChartScaleDownTest {
         ProcessBuilder job =
                 new ProcessBuilder("sh", "-c", script, "members.sh", "check")
                         .directory(directory.toFile());
-        job.environment()
-                .putAll(
-                        Map.of(
-                                "CLUSTER",
-                                "",
-                                "NODES",
-                                "shop-0 1 voter peer client",
-                                "REMOVED",
-                                "2 3",
-                                "STEP",
-                                step,
-                                "MISHAP",
-                                mishap));
-
-        assertThat(job.start().waitFor()).isEqualTo(exit);
-        assertThat(directory.resolve("last")).hasContent(last);
+        job.environment().putAll(Map.of("CLUSTER", "", "NODES", "shop-0 1 voter peer client"));
+        job.environment().putAll(variables);
+        return job.start();
     }
 }

@@ -57,6 +57,9 @@ class HelmChartIT {
                     zones={a,b}|zones has 2 entries for 3 replicas
                     backup.claim=backups|set backup.recipients
                     restore.from=old|a restore needs
+                    transportChange.step=3|step 3 has no transportChange
+                    transportChange.to=thrift|no effect at step 0
+                    transportChange.step=1|would change nothing
                     settings.cluster.founding=majority|cluster.founding, which the chart decides
                     settings.consensus.storage_type=memory|storage_type, which the chart decides
                     """)
@@ -68,6 +71,8 @@ class HelmChartIT {
     @ValueSource(
             strings = {
                 "replicas=3",
+                "transportChange.step=1,transportChange.tlsSecret=tls",
+                "tls.secret=tls,transportChange.step=2,transportChange.to=thrift",
                 "replicas=7,tls.secret=tls,tls.clients=false,protocols.thrift=true",
                 "settings.consensus.transport=thrift,settings.kv.digest_interval=2000000,zones={a,b,c}",
                 SECURE + ",backup.claim=backups," + RECIPIENT,
