@@ -1,6 +1,5 @@
 package io.quorate.api;
 
-import io.quorate.api.support.Progress;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

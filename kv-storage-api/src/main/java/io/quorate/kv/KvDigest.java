@@ -1,7 +1,7 @@
 package io.quorate.kv;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.support.Progress;
+import io.quorate.api.Progress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -137,6 +137,19 @@ class LongOperationsTest {
                                 .noneMatch(each -> each.kind() == OperationProgress.Kind.BACKUP));
     }
 
+    @Test
+    void theProgressOfAMemberIsSeenThroughThePortOfAnother() {
+        state.mayEnd.complete(null);
+        app.start(2, 2, "raft");
+        replica.admin().add(app.members(2).get(1)).toCompletableFuture().join();
+        Application.add(replica, 2);
+        state.bytes = 130;
+
+        Cli run = app.done(2, "cluster snapshot --node 1 --timeout 4");
+
+        assertThat(run.err()).contains("node 1 writes its snapshot");
+    }
+
     private CompletableFuture<Long> snapshot() {
         return replica.admin().snapshot().toCompletableFuture();
     }

@@ -8,7 +8,6 @@
  *   <li>{@link Reloadable} reads files that change while a node runs, such as certificates and
  *       tokens.
  *   <li>A {@link Spool} holds a saved state outside the heap, in a {@link SpoolFolder}.
- *   <li>{@link Progress} counts the work of snapshots, digests and backups.
  *   <li>{@link ApplyCost} and {@link RateWindow} bound what is in flight, and {@link
  *       OverloadDetector} what waits.
  *   <li>A {@link ThreadSet} has the threads of a part, and {@link OpenParts} closes parts.

@@ -1,7 +1,7 @@
 package io.quorate.runtime.backup;
 
 import io.quorate.api.OperationProgress;
-import io.quorate.api.support.Progress;
+import io.quorate.api.Progress;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package io.quorate.runtime.backup;
 
+import io.quorate.api.Progress;
 import io.quorate.api.StateSnapshot;
-import io.quorate.api.support.Progress;
 import io.quorate.runtime.storage.SpareSpace;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;

@@ -2,7 +2,7 @@ package io.quorate.runtime.digest;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.OperationProgress;
-import io.quorate.api.support.Progress;
+import io.quorate.api.Progress;
 import io.quorate.runtime.digest.DigestMessages.Answer;
 import io.quorate.runtime.digest.DigestMessages.Request;
 import io.quorate.runtime.digest.DigestMessages.Stage;

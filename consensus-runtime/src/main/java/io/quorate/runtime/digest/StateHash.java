@@ -1,7 +1,7 @@
 package io.quorate.runtime.digest;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.support.Progress;
+import io.quorate.api.Progress;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

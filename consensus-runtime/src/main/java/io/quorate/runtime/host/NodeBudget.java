@@ -2,7 +2,7 @@ package io.quorate.runtime.host;
 
 import io.quorate.api.EngineContext;
 import io.quorate.api.OperationProgress;
-import io.quorate.api.support.Progress;
+import io.quorate.api.Progress;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 

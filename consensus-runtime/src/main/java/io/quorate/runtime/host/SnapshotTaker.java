@@ -4,13 +4,13 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.OperationProgress;
+import io.quorate.api.Progress;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.SnapshotStore.Draft;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.support.FutureFailure;
-import io.quorate.api.support.Progress;
 import io.quorate.api.support.Shortage;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.storage.DiskFullException;
@@ -259,7 +259,10 @@ final class SnapshotTaker {
             throws IOException {
         try {
             SnapshotInfo published =
-                    progress.during("writes its snapshot", () -> publish(prepared, header));
+                    progress.during(
+                                    "writes its snapshot",
+                                    () -> Optional.ofNullable(publish(prepared, header)))
+                            .orElse(null);
             checkPosition(prepared, published);
             return published;
         } finally {

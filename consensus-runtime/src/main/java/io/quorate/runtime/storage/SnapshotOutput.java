@@ -1,6 +1,6 @@
 package io.quorate.runtime.storage;
 
-import io.quorate.api.support.Progress;
+import io.quorate.api.Progress;
 import io.quorate.runtime.Invariant;
 import java.io.IOException;
 import java.io.InputStream;

@@ -15,6 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,7 +45,7 @@ class StateCopiesTest {
         Future<BackupSource> source =
                 threads.submit(() -> copies.obtain(Path.of("folder"), position, job, this::make));
         while (job.progress().read().isEmpty() && !source.isDone()) {
-            Thread.yield();
+            LockSupport.parkNanos(1_000_000);
         }
         return source;
     }

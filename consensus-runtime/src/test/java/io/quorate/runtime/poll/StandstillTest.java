@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.OperationProgress;
-import io.quorate.api.support.Progress;
+import io.quorate.api.Progress;
 import io.quorate.runtime.host.ManualLanes;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.quorate.kv.rocksdb;
 
 import io.quorate.api.CheckpointFormat;
-import io.quorate.api.support.Progress;
+import io.quorate.api.Progress;
 import io.quorate.kv.KvSnapshotFormat;
 import java.io.IOException;
 import java.io.OutputStream;

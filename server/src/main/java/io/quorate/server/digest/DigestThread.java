@@ -1,7 +1,7 @@
 package io.quorate.server.digest;
 
 import io.quorate.api.OperationProgress;
-import io.quorate.api.support.Progress;
+import io.quorate.api.Progress;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.DaemonThreads;
 import java.util.Optional;

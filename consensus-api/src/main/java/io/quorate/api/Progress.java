@@ -1,6 +1,6 @@
-package io.quorate.api.support;
+package io.quorate.api;
 
-import io.quorate.api.OperationProgress;
+import io.quorate.api.support.SpoolFolder;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

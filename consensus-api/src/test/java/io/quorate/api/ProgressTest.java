@@ -1,10 +1,9 @@
-package io.quorate.api.support;
+package io.quorate.api;
 
 import static io.quorate.api.OperationProgress.Kind.DIGEST;
 import static io.quorate.api.OperationProgress.Kind.SNAPSHOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.OperationProgress;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
