@@ -26,7 +26,11 @@ class ConfigReferenceTest {
         new ConfigReader()
                 .settings()
                 .forEach(
-                        (key, setting) -> {
+                        (given, setting) -> {
+                            // The tables of a new transport have the keys of the usual ones.
+                            String key =
+                                    given.replaceFirst(
+                                            "^transport_change(\\..+\\.)", "transport$1");
                             String described =
                                     lines.stream()
                                             .filter(

@@ -59,6 +59,8 @@ public final class ChangeWatch {
     private String logged = "";
 
     /**
+     * Creates a watch that sends nothing yet.
+     *
      * @param peers the links to the nodes that count; one of another history is not connected
      * @param lanes the watch ends when they close
      */

@@ -31,6 +31,8 @@ public final class DualTransportProvider implements TransportProvider {
     private final SecondAddresses addresses;
 
     /**
+     * Combines a provider with that of the change.
+     *
      * @param main the old transport's provider at step 1, and the new one's at step 2
      * @throws io.quorate.api.ConsensusException if the change names an unknown transport or setting
      */

@@ -7,6 +7,7 @@ import io.quorate.paxos.PaxosMessageParsers;
 import io.quorate.raft.RaftMessageParsers;
 import io.quorate.raft.core.RaftRecordParsers;
 import io.quorate.runtime.digest.DigestParsers;
+import io.quorate.runtime.dual.ChangeParsers;
 import io.quorate.runtime.generation.GenerationParsers;
 import io.quorate.runtime.group.OperationParsers;
 import io.quorate.runtime.history.HistoryParsers;
@@ -36,6 +37,7 @@ class PeerMessagesFuzzTest extends CombinedTarget {
                         entry('T', ThriftPeerParsers.greetings()),
                         entry('h', HostParsers.messages()),
                         entry('H', HistoryParsers.hellos()),
+                        entry('2', ChangeParsers.notes()),
                         entry('c', GenerationParsers.controlMessages()),
                         entry('j', GenerationParsers.joinPoints()),
                         entry('J', RejoinParsers.messages()),
