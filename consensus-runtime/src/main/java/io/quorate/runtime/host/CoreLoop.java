@@ -158,7 +158,7 @@ final class CoreLoop<M> implements Loop<M> {
                         lanes,
                         new StallWatch.Parts<>(
                                 owner.state, pipeline, snapshots, this, effects, owner.handOver));
-        this.disk = new DiskWatch(this.log, effects, spec.tick());
+        this.disk = new DiskWatch(this.log, effects);
         this.quietTicksMin =
                 context.host().isPresent() ? electionTicks / HOSTED_TIMERS_PER_ELECTION : 0;
         this.fastForward = new FastForward<>(core, effects, requests, this);
@@ -431,7 +431,7 @@ final class CoreLoop<M> implements Loop<M> {
         log.durable(lsn);
         outbox.durable(log.durableLsn());
         // A sleeping replica gets no tick.
-        disk.onTicks(0, pipeline.decided());
+        disk.onElapsed(0, pipeline.decided());
         step(new Input.Durable<>(lsn));
     }
 
@@ -467,7 +467,7 @@ final class CoreLoop<M> implements Loop<M> {
         snapshots.onTick(lanes.nanoTime());
         sleep.onTicks(due);
         stalls.onElapsed(due * ticks.intervalNanos());
-        disk.onTicks(due, pipeline.decided());
+        disk.onElapsed(due * ticks.intervalNanos(), pipeline.decided());
         roundTrip.onTicks(due, board.core());
         pipeline.cost().onRoundTrip(roundTripNanos());
         probes.onTicks(due);

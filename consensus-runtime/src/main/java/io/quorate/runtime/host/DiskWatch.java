@@ -2,42 +2,34 @@ package io.quorate.runtime.host;
 
 import io.quorate.api.EngineEvent;
 import io.quorate.runtime.Effects;
-import io.quorate.runtime.core.DiskProgress;
-import java.time.Duration;
+import io.quorate.runtime.support.SyncWatch;
 
-/** Reports a log that has {@linkplain DiskProgress stalled}. Used on the loop lane. */
+/**
+ * Reports a log whose records wait while no sync ends. What follows for leadership is up to the
+ * core. Time is counted in ticks, which a paused process misses. Used on the loop lane.
+ */
 final class DiskWatch {
 
     private final HostedLog<?> log;
     private final Effects<?> effects;
-    private final DiskProgress progress = new DiskProgress();
-    private final long stallTicks;
-    private long seenLsn;
+    private final SyncWatch syncs = new SyncWatch();
 
-    DiskWatch(HostedLog<?> log, Effects<?> effects, Duration tick) {
+    DiskWatch(HostedLog<?> log, Effects<?> effects) {
         this.log = log;
         this.effects = effects;
-        this.stallTicks = DiskProgress.stallTicks(tick);
     }
 
-    /** Checks the log, after this many ticks since the last check. */
-    void onTicks(long count, long decided) {
-        boolean wasStalled = isStalled();
-        progress.onTicks(count, log.durableLsn() == seenLsn && seenLsn < log.lastLsn());
-        seenLsn = log.durableLsn();
-        if (isStalled() && !wasStalled) {
+    /** Checks the log, after the replica has run for this long since the last check. */
+    void onElapsed(long nanos, long decided) {
+        boolean wasStalled = syncs.isStalled();
+        syncs.look(nanos, log.durableLsn(), log.durableLsn() < log.lastLsn());
+        if (syncs.isStalled() && !wasStalled) {
             effects.event(
                     EngineEvent.Kind.DISK_STALLED,
                     decided,
-                    "no sync of the log has ended for "
-                            + DiskProgress.STALL_TIMEOUT.toSeconds()
-                            + " s");
-        } else if (wasStalled && !isStalled()) {
+                    "no sync of the log has ended for " + SyncWatch.TIMEOUT.toSeconds() + " s");
+        } else if (wasStalled && !syncs.isStalled()) {
             effects.event(EngineEvent.Kind.DISK_RESUMED, decided, "the log is synced again");
         }
-    }
-
-    private boolean isStalled() {
-        return progress.waitedTicks() >= stallTicks;
     }
 }

@@ -26,8 +26,8 @@
  *       KnownBoots}.
  *   <li>On a node with many groups: {@link GroupHost} provides the shared services, {@link
  *       NodeBudget} the shared limits, and {@code GroupSleep} puts idle replicas to sleep.
- *   <li>Reports: {@code StatusBoard} publishes health and events, {@code DiskWatch} with its {@link
- *       SyncWatch} reports a stalled disk, and {@code Counters} has the host's metrics.
+ *   <li>Reports: {@code StatusBoard} publishes health and events, {@code DiskWatch} reports a
+ *       stalled disk, and {@code Counters} has the host's metrics.
  *   <li>An application's code: {@link CallbackThreads} runs its queries, callbacks and {@link
  *       Listeners}, on the threads of a {@link CallbackPool}.
  * </ul>

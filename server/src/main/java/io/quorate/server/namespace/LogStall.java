@@ -2,7 +2,7 @@ package io.quorate.server.namespace;
 
 import io.quorate.api.NodeId;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.runtime.host.SyncWatch;
+import io.quorate.runtime.support.SyncWatch;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import java.util.concurrent.TimeUnit;

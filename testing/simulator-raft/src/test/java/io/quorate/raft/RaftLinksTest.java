@@ -120,7 +120,7 @@ class RaftLinksTest {
                         "a stalled disk is not reported",
                         "SNAPSHOT with LEADER_DISK_HUNG",
                         "host/DiskWatch",
-                        "progress.waitedTicks() >= stallTicks",
+                        "log.durableLsn() < log.lastLsn()",
                         "false"),
                 arguments(
                         "large messages make a leader look dead",
