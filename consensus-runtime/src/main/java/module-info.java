@@ -18,13 +18,16 @@ module io.quorate.runtime {
     exports io.quorate.runtime.backup to
             io.quorate.admin,
             io.quorate.backup;
+    exports io.quorate.runtime.digest to
+            io.quorate.simulator;
     exports io.quorate.runtime.group to
             io.quorate.admin,
             io.quorate.simulator;
     exports io.quorate.runtime.history to
             io.quorate.simulator;
     exports io.quorate.runtime.peer to
-            io.quorate.admin;
+            io.quorate.admin,
+            io.quorate.simulator;
     exports io.quorate.runtime.support to
             io.quorate.backup;
 
