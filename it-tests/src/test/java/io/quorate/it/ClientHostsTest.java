@@ -116,11 +116,11 @@ class ClientHostsTest {
     /** A client that follows no leader makes only one attempt. */
     @ParameterizedTest
     @EnumSource
-    @SuppressWarnings("try")
     void anAddressThatDropsPacketsFailsNoAttempt(Over over) {
         start(over);
         names.publish("db.test", "127.0.0.2", "127.0.0.1");
-        try (BlackHole hole = BlackHole.at("127.0.0.2:" + port);
+        BlackHole hole = BlackHole.at("127.0.0.2:" + port);
+        try (hole;
                 KvClient client = client(LONG, false, "db.test")) {
             put(client).join();
         }

@@ -70,7 +70,7 @@ public final class AddressRace<T> {
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private final AtomicReference<@Nullable InetAddress> winner = new AtomicReference<>();
     private final List<Attempt<T>> attempts = new CopyOnWriteArrayList<>();
-    private final Runnable listener = () -> onLoop(this::onLookupEnded);
+    private final Runnable listener;
     private volatile @Nullable Future<?> timer;
 
     // Confined to the loop. Times count from the start of the race.
@@ -104,6 +104,7 @@ public final class AddressRace<T> {
         this.loop = loop;
         this.connect = connect;
         this.close = close;
+        this.listener = () -> onLoop(this::onLookupEnded);
     }
 
     /**

@@ -262,7 +262,7 @@ public final class NetTransport implements Transport {
                 () -> stopping.stop(graceDeadline),
                 () -> listeners.close(graceDeadline),
                 () -> stopping.close(now + CLOSE_NANOS),
-                lookups::close);
+                lookups);
         LOG.info("node {} has stopped listening for peers", self());
     }
 }
