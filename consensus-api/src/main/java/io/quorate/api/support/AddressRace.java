@@ -42,7 +42,7 @@ public final class AddressRace<T> {
      *
      * @param first tried one after the other, each without waiting for the end of those before
      * @param fallback tried once the first have failed, or have had a second
-     * @param last tried only once all others have failed
+     * @param last tried in the same way, after the fallback
      * @hidden
      */
     public record Order(
@@ -142,6 +142,18 @@ public final class AddressRace<T> {
         return Optional.ofNullable(winner.get());
     }
 
+    /**
+     * Runs a callback if the winner is a last good address, which the lookup in progress turns out
+     * not to have. Call it once the race is won.
+     */
+    public void whenOutdated(Runnable callback) {
+        lookups.afterLookup(
+                host,
+                () ->
+                        winner().filter(won -> !lookups.addresses(host).contains(won))
+                                .ifPresent(won -> callback.run()));
+    }
+
     private void onLoop(Runnable change) {
         try {
             loop.execute(() -> advance(change));
@@ -212,7 +224,7 @@ public final class AddressRace<T> {
                         : Math.max(staggered, Math.min(HEAD_START_NANOS, timeoutNanos / 2));
         return turn(order.first, staggered)
                 .or(() -> turn(order.fallback, afterHeadStart))
-                .or(() -> isIdle ? turn(order.last, lookupWaitNanos) : Optional.empty());
+                .or(() -> turn(order.last, isIdle ? lookupWaitNanos : afterHeadStart));
     }
 
     /** A pause, of which so many fit into a quarter of the timeout. */

@@ -87,6 +87,18 @@ public final class HostLookups implements AutoCloseable {
         return lookup.startNanos;
     }
 
+    /** Runs a listener once the lookup in progress has ended, or at once if there is none. */
+    void afterLookup(String host, Runnable listener) {
+        synchronized (this) {
+            Lookup lookup = running.get(host);
+            if (lookup != null) {
+                lookup.listeners.add(listener);
+                return;
+            }
+        }
+        listener.run();
+    }
+
     /** Removes a listener, so that a lookup that never ends holds nothing. */
     synchronized void forget(String host, Runnable listener) {
         Lookup lookup = running.get(host);

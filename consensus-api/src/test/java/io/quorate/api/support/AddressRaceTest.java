@@ -25,6 +25,8 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The test plays the name server and the attempts, so no socket is opened. */
 @Timeout(30)
@@ -147,14 +149,30 @@ class AddressRaceTest {
     }
 
     @Test
-    void theLastAddressesWaitUntilAllOthersHaveFailed() throws Exception {
+    void theLastAddressesComeAfterAllOthersButDoNotWaitForASilentOne() throws Exception {
         answers.add(List.of(A, C));
         race(LONG).start(named -> new Order(List.of(A), List.of(B), List.of(C)));
-        CompletableFuture<String> first = attemptAt(A);
-        attemptAt(B).completeExceptionally(new ConnectException());
-        assertThat(attempts.poll(500, TimeUnit.MILLISECONDS)).isNull();
-        first.completeExceptionally(new ConnectException());
+
+        attemptAt(A);
+        attemptAt(B);
         attemptAt(C);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLastGoodAddressThatWinsIsOutdatedByAnAnswerWithoutIt(boolean hasMoved) throws Exception {
+        learn("db", A);
+        AddressRace<String> race = race(LONG);
+        CompletableFuture<String> result = race.start();
+        attemptAt(A).complete("a");
+        assertThat(result.get()).isEqualTo("a");
+        AtomicInteger outdated = new AtomicInteger();
+        race.whenOutdated(outdated::incrementAndGet);
+        assertThat(outdated).hasValue(0);
+
+        learn("db", hasMoved ? B : A);
+
+        assertThat(outdated).hasValue(hasMoved ? 1 : 0);
     }
 
     @Test

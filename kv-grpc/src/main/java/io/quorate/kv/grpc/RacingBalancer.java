@@ -94,7 +94,8 @@ final class RacingBalancer extends LoadBalancer {
             // A proxy looks up the host itself.
             return attempt(address);
         }
-        return new AddressRace<>(
+        AddressRace<Subchannel> addresses =
+                new AddressRace<>(
                         Objects.requireNonNullElse(
                                 resolved.getAttributes().get(LOOKUPS), HostLookups.ofClients()),
                         node.getHostString(),
@@ -102,8 +103,13 @@ final class RacingBalancer extends LoadBalancer {
                         CONNECT_NANOS_MAX,
                         helper.getScheduledExecutorService(),
                         this::attempt,
-                        this::discard)
-                .start();
+                        this::discard);
+        CompletableFuture<Subchannel> won = addresses.start();
+        won.thenAcceptAsync(
+                subchannel ->
+                        addresses.whenOutdated(() -> context.execute(() -> onLost(subchannel))),
+                helper.getScheduledExecutorService());
+        return won;
     }
 
     /** Connects to one address. Any thread may call this. */

@@ -133,16 +133,16 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
             return;
         }
         long timeout = TimeUnit.MILLISECONDS.toNanos(CONNECT_MILLIS_MAX);
-        CompletableFuture<Channel> race =
+        AddressRace<Channel> addresses =
                 new AddressRace<>(
-                                lookups,
-                                node.host(),
-                                node.port(),
-                                timeout,
-                                loop,
-                                this::attempt,
-                                Channel::close)
-                        .start();
+                        lookups,
+                        node.host(),
+                        node.port(),
+                        timeout,
+                        loop,
+                        this::attempt,
+                        Channel::close);
+        CompletableFuture<Channel> race = addresses.start();
         closeFuture.thenRun(() -> race.cancel(false));
         race.whenComplete(
                 (socket, failure) ->
@@ -150,6 +150,12 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
                                 () -> {
                                     if (failure == null) {
                                         onConnected(socket, engine);
+                                        addresses.whenOutdated(
+                                                () ->
+                                                        execute(
+                                                                () ->
+                                                                        closeWith(
+                                                                                "its name has another address")));
                                     } else {
                                         closeWith(String.valueOf(failure.getMessage()));
                                     }
