@@ -43,6 +43,12 @@ public record PeerLink(
         Optional<String> problem,
         long lostMillis) {
 
+    /**
+     * A transport puts these words into the {@link #problem} of a link that carries small packets
+     * and loses large ones. The replica then has the concern {@code large-packets-lost}.
+     */
+    public static final String WRONG_MTU = "a wrong MTU is a likely cause";
+
     /** The status of a link that does not record when its connection was lost. */
     public PeerLink(
             NodeId peer,

@@ -17,7 +17,7 @@ final class LinkConcerns {
     static List<Concern> of(NodeId self, List<PeerLink> links) {
         return links.stream()
                 .flatMap(link -> link.problem().stream())
-                .filter(problem -> problem.contains("MTU"))
+                .filter(problem -> problem.contains(PeerLink.WRONG_MTU))
                 .map(
                         problem ->
                                 new Concern(

@@ -223,7 +223,7 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
             handshake =
                     loop.schedule(
                             () -> owner.onLost(this, "no answer after the handshake"),
-                            context.settings().keepaliveTimeoutNanos(),
+                            context.node().paddingTimeoutNanos(),
                             TimeUnit.NANOSECONDS);
         }
     }

@@ -194,7 +194,7 @@ public final class Inbound {
         Link link = links.apply(from);
         if (link != null) {
             link.nudge();
-            link.pad(Channel.MESSAGES);
+            link.pad(Channel.MESSAGES, Padding.FULL_BYTES);
         }
     }
 

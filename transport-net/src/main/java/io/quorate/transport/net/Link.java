@@ -51,6 +51,7 @@ public final class Link {
     private volatile String listed;
     private volatile String address;
     private volatile boolean connected;
+    private volatile boolean isInDoubt;
     private volatile long lostNanos;
     private volatile @Nullable String problem;
 
@@ -209,16 +210,28 @@ public final class Link {
      * must stop too, or its small messages would keep a leader that cannot replicate.
      */
     public void pingIsLate() {
-        pad(Channel.BULK);
+        isInDoubt = true;
+        pad(Channel.BULK, Padding.SMALL_BYTES);
+    }
+
+    /** Whether a ping was late, or padding was lost, and no ping has been answered since. */
+    boolean isInDoubt() {
+        return isInDoubt;
+    }
+
+    /** Called when a connection may have failed for its large packets. Tests the other one. */
+    void doubt(Channel failed) {
+        isInDoubt = true;
+        pad(failed == Channel.BULK ? Channel.MESSAGES : Channel.BULK, Padding.FULL_BYTES);
     }
 
     /**
      * Sends {@link Padding} on a channel, which stalls its connection if large packets are lost.
      */
-    void pad(Channel channel) {
+    void pad(Channel channel, int bytes) {
         Outbound outbound = channel == Channel.BULK ? bulk : messages;
         if (outbound != null) {
-            padding.flatMap(each -> each.takeIfDue(channel)).ifPresent(outbound::offer);
+            padding.flatMap(each -> each.takeIfDue(channel, bytes)).ifPresent(outbound::offer);
         }
     }
 
@@ -327,6 +340,7 @@ public final class Link {
 
     /** Records the round-trip time of a ping on the channel for messages. */
     public void answered(long nanos) {
+        isInDoubt = false;
         roundTrips.add(nanos);
     }
 

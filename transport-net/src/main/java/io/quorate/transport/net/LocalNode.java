@@ -63,4 +63,9 @@ public record LocalNode(
                 settings.keepaliveTimeoutNanos(),
                 TimeUnit.MILLISECONDS.toNanos(2L * theirs.keepaliveMillis()));
     }
+
+    /** How long a new connection waits for the echo behind its {@link OutboundState#padding}. */
+    public long paddingTimeoutNanos() {
+        return Math.max(settings.keepaliveTimeoutNanos(), settings.connectTimeoutNanos());
+    }
 }

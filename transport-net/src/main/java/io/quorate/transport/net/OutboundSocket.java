@@ -151,10 +151,7 @@ final class OutboundSocket {
         Future<?> timer =
                 parts.threads()
                         .timer()
-                        .schedule(
-                                timeOut,
-                                local.settings().keepaliveTimeoutNanos(),
-                                TimeUnit.NANOSECONDS);
+                        .schedule(timeOut, local.paddingTimeoutNanos(), TimeUnit.NANOSECONDS);
         try {
             long behind = System.nanoTime() | 1;
             connection.send(padding);

@@ -2,6 +2,7 @@ package io.quorate.transport.net;
 
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
+import io.quorate.api.PeerLink;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
@@ -67,12 +68,12 @@ public final class OutboundState {
 
     /**
      * Returns the batch to send right after the handshake, with a ping behind it. It fills a
-     * packet, so the echo shows that the link carries large ones. Wait for the echo for {@code
-     * keepalive_timeout}, and only then call {@link #onConnected}.
+     * packet, so the echo shows that the link carries large ones. Wait for the echo for {@link
+     * LocalNode#paddingTimeoutNanos}, and only then call {@link #onConnected}.
      */
     public List<Envelope> padding() {
         paddedNanos = OptionalLong.of(System.nanoTime());
-        return List.of(Padding.envelope(local, link.peer()));
+        return List.of(Padding.envelope(local, link.peer(), Padding.FULL_BYTES));
     }
 
     /** Records that the handshake has succeeded. */
@@ -97,14 +98,26 @@ public final class OutboundState {
      * @return how long to wait before the next attempt, in nanoseconds
      */
     public long onFailed(String why) {
-        if (!isPaddingLost()) {
-            return fail(why);
+        boolean isPaddingLost = isPaddingLost();
+        if (isPaddingLost || (isConnected && link.isInDoubt())) {
+            link.doubt(channel);
         }
-        link.pad(channel == Channel.BULK ? Channel.MESSAGES : Channel.BULK);
+        if (isPaddingLost) {
+            return fail(
+                    "node "
+                            + link.peer()
+                            + " answers small packets, but large ones do not reach it; "
+                            + PeerLink.WRONG_MTU);
+        }
+        // Certificates may fill a packet, so that TLS stalls before any padding is sent.
+        boolean isTlsStalled =
+                link.isInDoubt()
+                        && local.settings().tls().isPresent()
+                        && why.contains("no handshake within");
         return fail(
-                "node "
-                        + link.peer()
-                        + " answers small packets, but large ones do not reach it; a wrong MTU is a likely cause");
+                isTlsStalled
+                        ? why + ", after large packets were late; " + PeerLink.WRONG_MTU
+                        : why);
     }
 
     /** Either side may be the first to give up, each for a reason of its own. */

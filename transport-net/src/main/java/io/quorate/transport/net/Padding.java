@@ -6,7 +6,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.Handshake;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -22,31 +22,35 @@ import java.util.SplittableRandom;
 final class Padding {
 
     /** More than a jumbo frame holds, and less than TCP sends in its first round trip. */
-    private static final int BYTES = 9 << 10;
+    static final int FULL_BYTES = 9 << 10;
+
+    /** More than a usual packet holds. It hardly delays what follows, even on a very thin link. */
+    static final int SMALL_BYTES = 1_600;
 
     private static final Bytes INCOMPRESSIBLE = randomBytes();
 
-    private final long intervalNanos;
+    private record Use(Channel channel, int bytes) {}
 
-    /** For each channel that is connected, when it last got padding. */
-    private final Map<Channel, Long> sentNanos = new EnumMap<>(Channel.class);
+    private final LocalNode local;
+    private final NodeId peer;
 
-    private final Envelope envelope;
+    /** For each channel that is connected, when it last got padding of each size. */
+    private final Map<Use, Long> sentNanos = new HashMap<>();
 
     Padding(LocalNode local, NodeId peer) {
-        this.intervalNanos = local.settings().keepaliveTimeoutNanos();
-        this.envelope = envelope(local, peer);
+        this.local = local;
+        this.peer = peer;
     }
 
     private static Bytes randomBytes() {
-        byte[] bytes = new byte[BYTES];
+        byte[] bytes = new byte[FULL_BYTES];
         new SplittableRandom(0).nextBytes(bytes);
         return Bytes.wrap(bytes);
     }
 
-    static Envelope envelope(LocalNode local, NodeId peer) {
+    static Envelope envelope(LocalNode local, NodeId peer, int bytes) {
         Handshake self = local.handshake();
-        Bytes payload = INCOMPRESSIBLE.slice(0, Math.min(BYTES, local.limits().payloadBytesMax()));
+        Bytes payload = INCOMPRESSIBLE.slice(0, Math.min(bytes, local.limits().payloadBytesMax()));
         return new Envelope(
                 self.cluster(), ReservedGroups.PADDING, 0, self.node(), peer, 0, payload);
     }
@@ -56,20 +60,22 @@ final class Padding {
     }
 
     synchronized void onConnected(Channel channel) {
-        sentNanos.put(channel, System.nanoTime());
+        sentNanos.put(new Use(channel, FULL_BYTES), System.nanoTime());
+        sentNanos.put(new Use(channel, SMALL_BYTES), System.nanoTime());
     }
 
     synchronized void onDisconnected(Channel channel) {
-        sentNanos.remove(channel);
+        sentNanos.keySet().removeIf(use -> use.channel == channel);
     }
 
-    /** The padding, if the channel is connected and has had none for a while. */
-    synchronized Optional<Envelope> takeIfDue(Channel channel) {
+    /** The padding, if the channel is connected and has had none of this size for a while. */
+    synchronized Optional<Envelope> takeIfDue(Channel channel, int bytes) {
         long now = System.nanoTime();
-        if (now - sentNanos.getOrDefault(channel, now) < intervalNanos) {
+        Use use = new Use(channel, bytes);
+        if (now - sentNanos.getOrDefault(use, now) < local.settings().keepaliveTimeoutNanos()) {
             return Optional.empty();
         }
-        sentNanos.put(channel, now);
-        return Optional.of(envelope);
+        sentNanos.put(use, now);
+        return Optional.of(envelope(local, peer, bytes));
     }
 }

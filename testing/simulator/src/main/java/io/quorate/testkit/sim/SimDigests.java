@@ -42,6 +42,7 @@ final class SimDigests {
                                 () -> ServingLane.of(process.group().engine()),
                                 Duration.ofDays(1),
                                 () -> process.group().engine().status(),
+                                () -> ServingLane.snapshotOf(process.group().engine()),
                                 process::ended),
                         () -> Bytes.EMPTY);
     }

@@ -23,6 +23,7 @@ import io.quorate.api.Handshake;
 import io.quorate.api.HostPort;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportProvider;
 import io.quorate.testkit.net.BlackHole;
@@ -36,11 +37,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The conformance kit for transports between real hosts: name servers fail, addresses change or
@@ -313,8 +319,8 @@ public abstract class HostsTck {
         TcpProxy proxy = proxyAt(THERE, startTwo(HERE));
         names.publish(NAME, THERE);
         Transport one = startOne("keepalive_timeout", "500ms");
-        proxy.losePacketsOver(1_400);
         sendUntilItArrives(one, TWO, "small", atTwo);
+        proxy.losePacketsOver(1_400);
         Bytes large = TransportFixture.noise(20_000);
         // A transport may wait on that connection, or give it up.
         long end = System.nanoTime() + Duration.ofMillis(1_500).toNanos();
@@ -324,6 +330,45 @@ public abstract class HostsTck {
         proxy.heal();
         await("a large envelope", () -> hasArrived(one, large));
         sendUntilItArrives(one, TWO, "after", atTwo);
+    }
+
+    /** Small messages on the other channel would keep a leader that cannot replicate. */
+    @ParameterizedTest
+    @ValueSource(ints = {1_400, 4_000})
+    void aLinkThatLosesLargePacketsCarriesNothingAndNamesTheMtu(int packetBytesMax) {
+        assumeOptionalChecks();
+        TcpProxy proxy = proxyAt(THERE, startTwo(HERE));
+        names.publish(NAME, THERE);
+        Transport one = startOne("keepalive_timeout", "1s", "connect_timeout", "1s");
+        sendUntilItArrives(one, TWO, "small", atTwo);
+        proxy.losePacketsOver(packetBytesMax);
+        Bytes large = TransportFixture.noise(20_000);
+        await(
+                "the MTU as the problem",
+                () -> !hasArrived(one, large) && problem(one, TWO).contains(PeerLink.WRONG_MTU));
+
+        AtomicLong arrivedNanos = new AtomicLong(System.nanoTime());
+        AtomicInteger arrived = new AtomicInteger();
+        await(
+                "small envelopes to stop on both channels",
+                () -> {
+                    Stream.of(Channel.values())
+                            .forEach(
+                                    channel ->
+                                            one.send(
+                                                    channel,
+                                                    envelope(ONE, TWO, Bytes.utf8("probe"))));
+                    int now = atTwo.all.size();
+                    if (arrived.getAndSet(now) != now) {
+                        arrivedNanos.set(System.nanoTime());
+                    }
+                    return System.nanoTime() - arrivedNanos.get()
+                            > Duration.ofMillis(2_500).toNanos();
+                });
+        assertThat(link(one, TWO).connected()).isFalse();
+
+        proxy.heal();
+        await("a large envelope", () -> hasArrived(one, large));
     }
 
     private boolean hasArrived(Transport from, Bytes payload) {
