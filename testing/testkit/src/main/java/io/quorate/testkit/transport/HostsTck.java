@@ -337,9 +337,10 @@ public abstract class HostsTck {
     @ValueSource(ints = {1_400, 4_000})
     void aLinkThatLosesLargePacketsCarriesNothingAndNamesTheMtu(int packetBytesMax) {
         assumeOptionalChecks();
-        TcpProxy proxy = proxyAt(THERE, startTwo(HERE));
+        String[] settings = {"keepalive_timeout", "1s", "connect_timeout", "1s"};
+        TcpProxy proxy = proxyAt(THERE, start(TWO, HERE, atTwo, with(PATIENT, settings)));
         names.publish(NAME, THERE);
-        Transport one = startOne("keepalive_timeout", "1s", "connect_timeout", "1s");
+        Transport one = startOne(settings);
         sendUntilItArrives(one, TWO, "small", atTwo);
         proxy.losePacketsOver(packetBytesMax);
         Bytes large = TransportFixture.noise(20_000);
