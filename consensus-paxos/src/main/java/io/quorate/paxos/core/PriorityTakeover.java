@@ -20,8 +20,13 @@ final class PriorityTakeover {
     private final KnownLeader leader;
     private final LeadershipTransfer transfer;
     private final int priority;
-    private final long tickNanos;
-    private final CatchUpWatch catchUpWatch = new CatchUpWatch();
+    private final Duration tick;
+    private CatchUpWatch catchUpWatch = new CatchUpWatch();
+    private long watchedBallot;
+
+    /** The slot that a successor must know to be decided. */
+    private long successorGoal;
+
     private long queryAt;
     private long ballot;
     private @Nullable NodeId best;
@@ -29,16 +34,24 @@ final class PriorityTakeover {
 
     PriorityTakeover(
             NodeState node, KnownLeader leader, LeadershipTransfer transfer, Duration tick) {
-        this.tickNanos = tick.toNanos();
+        this.tick = tick;
         this.node = node;
         this.leader = leader;
         this.transfer = transfer;
         this.priority = node.config().priority();
     }
 
-    /** Takes note of the decided position, and returns the one that a successor must have. */
-    private long goal(long decided) {
-        return catchUpWatch.goalOfRecentLooks(decided, node.clock().now() * tickNanos);
+    /** Its looks count for as long as the leader stays. */
+    private CatchUpWatch catchUpWatch(long leading) {
+        if (leading != watchedBallot) {
+            watchedBallot = leading;
+            catchUpWatch = new CatchUpWatch();
+        }
+        return catchUpWatch;
+    }
+
+    private long nanos() {
+        return node.clock().now() * tick.toNanos();
     }
 
     // ---- on the leader ----
@@ -54,6 +67,12 @@ final class PriorityTakeover {
             queryAt = now + electionTicks;
             best = null;
         }
+        successorGoal =
+                catchUpWatch(ballot)
+                        .goalWithin(
+                                tick.multipliedBy(node.contactTicks()),
+                                leading.committed(),
+                                nanos());
         if (transfer.isRunning()) {
             best = null;
             return;
@@ -68,7 +87,6 @@ final class PriorityTakeover {
             transfer.begin(successor);
         } else if (now >= queryAt) {
             queryAt = now + electionTicks;
-            goal(leading.committed());
             for (NodeId peer : leading.peers().ids()) {
                 if (transfer.pause().mayYieldTo(peer, now)) {
                     effects.send(peer, new PriorityQuery(ballot, priority));
@@ -94,7 +112,7 @@ final class PriorityTakeover {
                 && reply.ballot() == ballot
                 && reply.priority() > toBeat
                 && transfer.pause().mayYieldTo(from, node.clock().now())
-                && leading.hasReached(from, goal(leading.committed()))) {
+                && leading.hasReached(from, successorGoal)) {
             best = from;
             bestPriority = reply.priority();
         }
@@ -108,8 +126,13 @@ final class PriorityTakeover {
                 && priority > query.priority()
                 && transfer.pause().mayClaim(node.clock().now())
                 && leader.is(from, query.ballot())
-                && node.learner().applied() >= goal(node.learner().known())) {
+                && hasCaughtUp(query.ballot())) {
             effects.send(from, new PriorityReply(query.ballot(), priority));
         }
+    }
+
+    private boolean hasCaughtUp(long asking) {
+        return node.learner().applied()
+                >= catchUpWatch(asking).goal(node.learner().known(), nanos());
     }
 }

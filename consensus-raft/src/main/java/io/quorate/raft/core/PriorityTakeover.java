@@ -35,8 +35,10 @@ final class PriorityTakeover {
             return Optional.empty();
         }
         long goal =
-                catchUpWatch.goalOfRecentLooks(
-                        node.commitIndex(), node.duration(node.now()).toNanos());
+                catchUpWatch.goalWithin(
+                        node.duration(node.contactTicks()),
+                        node.commitIndex(),
+                        node.duration(node.now()).toNanos());
         if (node.now() < nextTick) {
             return Optional.empty();
         }

@@ -35,11 +35,23 @@ public final class CatchUpWatch {
      * @param nowNanos of any clock that does not go back
      */
     public long goal(long decided, long nowNanos) {
+        return goal(LAG_NANOS_MAX, decided, nowNanos);
+    }
+
+    /**
+     * As {@link #goal}, for the successor of a leader. Writes pause while it fetches the rest, so
+     * it may lag by no more than a transfer of the leadership waits.
+     */
+    public long goalWithin(Duration lag, long decided, long nowNanos) {
+        return goal(Math.min(lag.toNanos(), LAG_NANOS_MAX), decided, nowNanos);
+    }
+
+    private long goal(long lagNanos, long decided, long nowNanos) {
         if (recent.isEmpty() || nowNanos - recent.getLast().nanos >= SAMPLE_NANOS) {
             recent.addLast(new Sample(decided, nowNanos));
         }
         Sample oldest = recent.removeFirst();
-        while (!recent.isEmpty() && nowNanos - recent.getFirst().nanos >= LAG_NANOS_MAX) {
+        while (!recent.isEmpty() && nowNanos - recent.getFirst().nanos >= lagNanos) {
             oldest = recent.removeFirst();
         }
         recent.addFirst(oldest);
