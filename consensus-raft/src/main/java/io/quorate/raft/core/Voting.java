@@ -87,6 +87,10 @@ final class Voting {
                         && node.log().isUpToDate(request.lastLogTerm(), request.lastLogIndex());
         if (granted && terms.votedFor().isEmpty()) {
             terms.vote(from, effects);
+            if (node.role() instanceof Candidate) {
+                // A pre-vote that went on would depose the node that has just got this vote.
+                node.follow(Optional.empty(), effects);
+            }
             if (node.role() instanceof Follower follower) {
                 follower.voted();
             }

@@ -33,6 +33,17 @@ class ElectionMistakesTest {
     }
 
     @Test
+    void aPreCandidateThatGivesItsVoteDoesNotGoOnToDeposeTheWinner() {
+        TestNode node = careful().tick(ELECTION_MAX).receive(2, new PreVoteReply(7, false));
+        assertThat(node.durable().tick(4 * ELECTION_MAX).role()).isEqualTo("pre-candidate");
+
+        node.receive(3, new RequestVote(7, 99, 6, false)).receive(2, new PreVoteReply(8, true));
+
+        assertThat(node.lastSent(RequestVoteReply.class).voteGranted()).isTrue();
+        assertThat(node.raft.term()).isEqualTo(7);
+    }
+
+    @Test
     void aLeaderHelpsNobodyToTakeItsPlace() {
         TestNode node = TestNode.of(3, TestNode.config(false, true)).leadAndCommit().forget();
         node.receive(3, new PreVote(node.raft.term() + 1, 99, 99));
