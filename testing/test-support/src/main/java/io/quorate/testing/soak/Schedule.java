@@ -1,5 +1,6 @@
 package io.quorate.testing.soak;
 
+import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingDouble;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
@@ -17,8 +18,8 @@ import java.util.function.Predicate;
 
 /**
  * Divides the time. The fuzz targets together get half as much as the worlds. A test with cases
- * gets the square root of their number in shares, and any other test one share. The order is
- * random, so that short soaks do not all leave out the same kinds.
+ * gets the square root of their number in shares, and any other test one share. Within a module the
+ * order is random, so that short soaks do not all leave out the same kinds.
  */
 final class Schedule {
 
@@ -44,14 +45,27 @@ final class Schedule {
         }
     }
 
-    /** The modules in the order of their turns. */
+    /**
+     * The modules in the order of their turns. A late end shortens the later turns, so the small
+     * ones come first, and the searches, which end latest, last.
+     */
     List<String> modules() {
-        return shares.keySet().stream().map(Kind::module).distinct().toList();
+        return shares.keySet().stream()
+                .sorted(
+                        comparing(Kind::isFuzzTarget)
+                                .thenComparingDouble(kind -> shareOf(kind.module())))
+                .map(Kind::module)
+                .distinct()
+                .toList();
+    }
+
+    private double shareOf(String module) {
+        return sum(kind -> kind.module().equals(module));
     }
 
     /** A module's part of the time that is left for it and the later ones. */
     Duration timeOf(String module, Duration left) {
-        double part = sum(kind -> kind.module().equals(module)) / sum(kind -> true);
+        double part = shareOf(module) / sum(kind -> true);
         return Duration.ofMillis((long) (left.toMillis() * part));
     }
 

@@ -29,6 +29,14 @@ class ScheduleTest {
     }
 
     @Test
+    void smallModulesComeFirstAndSearchesLast() {
+        Kind small = new Kind("small", "5", "C#only", "", false);
+
+        assertThat(new Schedule(List.of(LUA, QUICK, SLOW, small), new Random(1)).modules())
+                .containsExactly("small", "worlds", "fuzz");
+    }
+
+    @Test
     void kindsGetEqualTimesAndNotEqualNumbersOfWorlds() {
         List<Kind> run = new ArrayList<>();
         for (int i = 0; i < 110; i++) {
