@@ -277,7 +277,7 @@ final class ChangeRequests {
         RunningGeneration running = succession.active();
         Closing closing = running.machine().closing();
         String engine = closing == null ? running.generation().engine() : closing.order().engine();
-        return "another change came first, to '" + engine + "'";
+        return EngineChange.to(engine).describeConflict();
     }
 
     private void onCloseResult(

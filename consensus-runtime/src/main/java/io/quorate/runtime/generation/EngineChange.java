@@ -48,4 +48,13 @@ public record EngineChange(
     public EngineChange from(int generation) {
         return new EngineChange(engine, settings, without, OptionalInt.of(generation));
     }
+
+    /**
+     * Why another change is refused while one to this engine is under way. Internal.
+     *
+     * @hidden
+     */
+    public String describeConflict() {
+        return "another change came first, to '" + engine + "'";
+    }
 }

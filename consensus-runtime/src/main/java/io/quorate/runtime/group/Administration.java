@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The {@link GroupAdmin} of a group: each of its methods as a sequence of {@link Operations}. */
 final class Administration implements GroupAdmin {
@@ -292,7 +293,36 @@ final class Administration implements GroupAdmin {
 
     @Override
     public CompletionStage<Void> changeEngine(String engine, Map<String, String> settings) {
-        return deliver(changeEngine(EngineChange.to(engine).with(settings)));
+        EngineChange change = EngineChange.to(engine).with(settings);
+        return deliver(
+                changeEngine(change)
+                        .exceptionallyCompose(
+                                failure ->
+                                        PeerCalls.errorOf(failure)
+                                                        instanceof ConsensusError.LeadershipLost
+                                                ? resume(change)
+                                                : CompletableFuture.failedStage(failure)));
+    }
+
+    /** Repeats a change whose leader was replaced, until it has an outcome. */
+    private CompletionStage<Void> resume(EngineChange change) {
+        return polls.until(
+                        CHANGE_TIMEOUT,
+                        () ->
+                                changeEngine(change)
+                                        .handle((done, failure) -> outcome(change, failure)),
+                        () -> timeout(CHANGE_TIMEOUT, "the change of the engine has not ended yet"))
+                .thenAccept(done -> {});
+    }
+
+    /** The change that came first may be the earlier attempt. */
+    private static Optional<Boolean> outcome(EngineChange change, @Nullable Throwable failure) {
+        if (failure == null) {
+            return Optional.of(true);
+        }
+        return PeerCalls.errorOf(failure).message().contains(change.describeConflict())
+                ? Optional.empty()
+                : retryIfUndecided(failure);
     }
 
     private CompletionStage<Void> changeEngine(EngineChange change) {

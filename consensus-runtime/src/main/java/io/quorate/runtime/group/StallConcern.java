@@ -39,6 +39,12 @@ final class StallConcern implements EngineListener {
                 raise(OF_DISK, event, "check that node's disk, or replace the node");
             }
             case DISK_RESUMED -> concerns.remove(OF_DISK);
+            case DECIDED -> {
+                // A later engine decides only after a sync.
+                if (concerns.containsKey(OF_DISK) && stalledIn != generation.getAsInt()) {
+                    concerns.remove(OF_DISK);
+                }
+            }
             default -> {
                 // Other events say nothing of stalls.
             }
@@ -52,8 +58,6 @@ final class StallConcern implements EngineListener {
     }
 
     List<Concern> concerns() {
-        return concerns.values().stream()
-                .filter(each -> !each.kind().equals(OF_DISK) || stalledIn == generation.getAsInt())
-                .toList();
+        return List.copyOf(concerns.values());
     }
 }

@@ -409,6 +409,12 @@ final class BootHandshake implements PeerGate {
                 HostMessages.ack(new IntroductionAck(known.opening(), known)));
     }
 
+    /** Whether the record of the boots waits for the disk. */
+    @Override
+    public boolean isSaving() {
+        return isSaving;
+    }
+
     private void save() {
         isDirty = true;
         if (isSaving) {

@@ -158,7 +158,7 @@ final class CoreLoop<M> implements Loop<M> {
                         lanes,
                         new StallWatch.Parts<>(
                                 owner.state, pipeline, snapshots, this, effects, owner.handOver));
-        this.disk = new DiskWatch(this.log, effects);
+        this.disk = new DiskWatch(this.log, handshake, effects);
         this.quietTicksMin =
                 context.host().isPresent() ? electionTicks / HOSTED_TIMERS_PER_ELECTION : 0;
         this.fastForward = new FastForward<>(core, effects, requests, this);

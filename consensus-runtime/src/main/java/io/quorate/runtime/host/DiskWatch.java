@@ -11,10 +11,12 @@ import io.quorate.runtime.support.SyncWatch;
 final class DiskWatch {
 
     private final HostedLog<?> log;
+    private final PeerGate handshake;
     private final Effects<?> effects;
     private final SyncWatch syncs = new SyncWatch();
 
-    DiskWatch(HostedLog<?> log, Effects<?> effects) {
+    DiskWatch(HostedLog<?> log, PeerGate handshake, Effects<?> effects) {
+        this.handshake = handshake;
         this.log = log;
         this.effects = effects;
     }
@@ -22,7 +24,9 @@ final class DiskWatch {
     /** Checks the log, after the replica has run for this long since the last check. */
     void onElapsed(long nanos, long decided) {
         boolean wasStalled = syncs.isStalled();
-        syncs.look(nanos, log.durableLsn(), log.durableLsn() < log.lastLsn());
+        // A new engine writes nothing to its log until its handshake is stored.
+        boolean isWaiting = log.durableLsn() < log.lastLsn() || handshake.isSaving();
+        syncs.look(nanos, log.durableLsn(), isWaiting);
         if (syncs.isStalled() && !wasStalled) {
             effects.event(
                     EngineEvent.Kind.DISK_STALLED,

@@ -33,6 +33,10 @@ interface PeerGate {
 
     default void onTick(List<Member> members, long durableLsn) {}
 
+    default boolean isSaving() {
+        return false;
+    }
+
     default long quietTicks() {
         return Long.MAX_VALUE;
     }

@@ -120,8 +120,8 @@ class RaftLinksTest {
                         "a stalled disk is not reported",
                         "SNAPSHOT with LEADER_DISK_HUNG",
                         "host/DiskWatch",
-                        "log.durableLsn() < log.lastLsn()",
-                        "false"),
+                        "log.durableLsn(), isWaiting)",
+                        "log.durableLsn(), false)"),
                 arguments(
                         "large messages make a leader look dead",
                         "STEADY_LOAD",
