@@ -31,7 +31,8 @@ class TimeoutTest {
     static void start() throws IOException {
         nodes = TestNodes.ledByFirst(directory, 3, "server.admin=local");
         // The first calls of a process are slow.
-        assertThat(Cli.run("status", "--timeout=30", "--endpoints", leader()).exit()).isZero();
+        TestNodes.await(
+                () -> Cli.run("status", "--timeout=30", "--endpoints", leader()).exit() == 0);
     }
 
     @AfterAll

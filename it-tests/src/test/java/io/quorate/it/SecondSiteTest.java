@@ -71,9 +71,7 @@ class SecondSiteTest {
         sites.links()
                 .forEach(link -> link.delay(TcpProxy.Direction.TO_TARGET, Duration.ofMillis(40)));
         run("Set up", sites);
-        await(
-                "a healthy cluster",
-                () -> succeeded(sites.run("status")).out().contains("healthy: 6 of 6"));
+        await("a healthy cluster", () -> sites.run("status").out().contains("healthy: 6 of 6"));
     }
 
     private void fallBehindAndCatchUp(TwoSites sites) throws IOException {
@@ -113,7 +111,10 @@ class SecondSiteTest {
         List<String> commands = commandsOf("Take over");
         await(
                 "the learners to miss the voters",
-                () -> run(commands.get(0), old, List.of()).contains("no quorum"));
+                () -> {
+                    Quorate.Result status = attempt(commands.get(0), old, List.of());
+                    return status.exit() == 1 && status.out().contains("no quorum");
+                });
         old.stop(4, 5, 6);
         assertThat(run(commands.get(1), old, List.of("--yes"))).contains("from nodes [4, 5, 6]");
         commands.stream().skip(2).forEach(command -> run(command, old, List.of()));
@@ -145,6 +146,10 @@ class SecondSiteTest {
     }
 
     private String run(String command, TwoSites sites, List<String> options) {
+        return succeeded(attempt(command, sites, options)).out();
+    }
+
+    private Quorate.Result attempt(String command, TwoSites sites, List<String> options) {
         unused.remove(command);
         String local = command;
         for (int far = 1; far <= 3; far++) {
@@ -160,10 +165,7 @@ class SecondSiteTest {
                                         word.matches(".*\\.(toml|backup)")
                                                 ? directory.resolve(word).toString()
                                                 : word);
-        return succeeded(
-                        Quorate.runHere(
-                                Stream.concat(words, options.stream()).toArray(String[]::new)))
-                .out();
+        return Quorate.runHere(Stream.concat(words, options.stream()).toArray(String[]::new));
     }
 
     private static List<String> commandsOf(String section) throws IOException {

@@ -17,6 +17,7 @@ class ApplicationStatusTest {
         try (Application app = new Application(folder)) {
             app.start(1, 2, "raft");
             app.start(2, 2, "raft");
+            app.await(1, "status", "healthy: 2 of 2");
             for (int node = 1; node <= 2; node++) {
                 // Only the leader's answer lists the members that are up.
                 assertThat(app.await(node, "cluster status --json", "\"up\":true").exit()).isZero();

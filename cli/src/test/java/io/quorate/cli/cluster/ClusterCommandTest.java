@@ -62,12 +62,12 @@ class ClusterCommandTest {
             assertThat((List<?>) removed.json().get("members")).hasSize(3);
             cluster.stop(leader);
 
+            put(cluster, "after");
             Cli status = cluster.cluster("status", "--json");
             assertThat(status.exit()).as(status.out() + status.err()).isZero();
             assertThat(((Number) status.json().get("leader")).intValue())
                     .isNotZero()
                     .isNotEqualTo(leader);
-            put(cluster, "after");
             Cli get =
                     Cli.run(
                             "kv",

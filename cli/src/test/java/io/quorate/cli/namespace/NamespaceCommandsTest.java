@@ -134,8 +134,8 @@ class NamespaceCommandsTest {
         refused("cluster may-stop 6", 2, "not a member");
 
         nodes.stop(1);
-        TestNodes.await(() -> done("status").contains("a namespace cannot serve"));
-        assertThat(done("status")).doesNotContain("survives");
+        TestNodes.await(() -> run("status").out().contains("a namespace cannot serve"));
+        assertThat(run("status").out()).doesNotContain("survives");
         TestNodes.await(() -> run("cluster may-stop 4").exit() == 0);
         assertThat(run("cluster may-stop 2").out()).contains("shop has no quorum");
         assertThat(run("cluster may-stop 5 4 3 2 1 --in-turn").exit()).isEqualTo(1);
