@@ -127,7 +127,8 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
         lags.look(
                 ofDefault,
                 newest.getDecided(),
-                lagsOf(cluster, Sets.union(stalled, fullIn(ofDefault, full))));
+                lagsOf(cluster),
+                Sets.union(stalled, fullIn(ofDefault, full)));
         List<RunningQuorum> quorums = new ArrayList<>(List.of(ofDefault));
         for (NamespaceStatus namespace : furtherNamespaces()) {
             RunningQuorum quorum = RunningQuorum.of(namespace);
@@ -135,7 +136,8 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
             lags.look(
                     quorum,
                     furthest(namespace),
-                    lagsOf(namespace, Sets.difference(unable, leavers)));
+                    lagsOf(namespace),
+                    Sets.difference(unable, leavers));
             // A drain gives each replica of a leaver to a node that runs.
             quorums.add(quorum.withRunning(leavers));
         }
@@ -162,15 +164,15 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
                 .anyMatch(concern -> concern.kind().equals(ConcernKind.DISK_STALLED.word()));
     }
 
-    private static Map<Integer, Long> lagsOf(ClusterVerdict cluster, Set<Integer> unable) {
+    private static Map<Integer, Long> lagsOf(ClusterVerdict cluster) {
         return cluster.nodes().stream()
-                .filter(node -> node.lag().isPresent() && !unable.contains(node.node()))
+                .filter(node -> node.lag().isPresent())
                 .collect(Collectors.toMap(NodeVerdict::node, node -> node.lag().getAsLong()));
     }
 
-    private static Map<Integer, Long> lagsOf(NamespaceStatus namespace, Set<Integer> unable) {
+    private static Map<Integer, Long> lagsOf(NamespaceStatus namespace) {
         return namespace.getReplicasList().stream()
-                .filter(replica -> replica.hasLag() && !unable.contains(replica.getNode()))
+                .filter(ReplicaStatus::hasLag)
                 .collect(Collectors.toMap(ReplicaStatus::getNode, ReplicaStatus::getLag));
     }
 

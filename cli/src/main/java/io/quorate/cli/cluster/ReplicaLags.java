@@ -12,13 +12,16 @@ final class ReplicaLags {
 
     private final Map<String, ContactWatch> watches = new HashMap<>();
     private final Map<String, Set<Integer>> behind = new HashMap<>();
+    private final Map<String, Set<Integer>> badDisks = new HashMap<>();
 
     /**
      * Takes a look at one namespace.
      *
      * @param lags by node, how many positions it lacks; a node without an entry counts as behind
+     * @param unable the nodes whose disks are stalled or full, which count as behind too
      */
-    void look(RunningQuorum quorum, long decided, Map<Integer, Long> lags) {
+    void look(RunningQuorum quorum, long decided, Map<Integer, Long> lags, Set<Integer> unable) {
+        badDisks.put(quorum.namespace(), unable);
         long goal =
                 watches.computeIfAbsent(
                                 quorum.namespace(),
@@ -27,13 +30,22 @@ final class ReplicaLags {
         behind.put(
                 quorum.namespace(),
                 quorum.running().stream()
-                        .filter(node -> !lags.containsKey(node) || decided - lags.get(node) < goal)
+                        .filter(
+                                node ->
+                                        unable.contains(node)
+                                                || !lags.containsKey(node)
+                                                || decided - lags.get(node) < goal)
                         .collect(Collectors.toSet()));
     }
 
     /** The nodes whose replicas were behind at the last look. */
     Set<Integer> behindIn(String namespace) {
         return behind.getOrDefault(namespace, Set.of());
+    }
+
+    /** Whether a restart lets a replica catch up. It mends no disk. */
+    boolean canCatchUp(String namespace, int node) {
+        return !badDisks.getOrDefault(namespace, Set.of()).contains(node);
     }
 
     boolean isAnyBehind() {

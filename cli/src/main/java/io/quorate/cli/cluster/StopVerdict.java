@@ -45,7 +45,9 @@ record StopVerdict(List<String> refusals, List<String> warnings) {
             for (int node : order) {
                 Set<Integer> one = Set.of(node);
                 // The next turn waits until this node is ready, and so has caught up.
-                behind.remove(node);
+                if (lags.canCatchUp(first.namespace(), node)) {
+                    behind.remove(node);
+                }
                 if (down.contains(node)) {
                     quorum = quorum.withRunning(one);
                 } else if (quorum.without(behind).needs(one)) {

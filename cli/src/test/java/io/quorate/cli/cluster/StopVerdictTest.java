@@ -57,7 +57,7 @@ class StopVerdictTest {
     @Test
     void aReplicaThatIsBehindMayStopButTakesNoOnesPlace() {
         List<RunningQuorum> all = running("majority", 1, 2, 3);
-        lags.look(all.get(0), 9, Map.of(1, 0L, 2, 0L, 3, 1L));
+        lags.look(all.get(0), 9, Map.of(1, 0L, 2, 0L, 3, 1L), Set.of());
 
         assertThat(StopVerdict.atOnce(all, Set.of(3), lags).refusals()).isEmpty();
         assertThat(StopVerdict.atOnce(all, Set.of(2), lags).refusals())
@@ -71,10 +71,21 @@ class StopVerdictTest {
     @Test
     void aReplicaThatIsBehindIsStillNeededWhileAnotherIsDown() {
         List<RunningQuorum> two = running("majority", 1, 2);
-        lags.look(two.get(0), 9, Map.of(1, 0L, 2, 1L));
+        lags.look(two.get(0), 9, Map.of(1, 0L, 2, 1L), Set.of());
 
         assertThat(StopVerdict.atOnce(two, Set.of(2), lags).refusals()).hasSize(1);
         assertThat(StopVerdict.inTurn(two, List.of(1), Set.of(3), lags).refusals()).hasSize(1);
         assertThat(StopVerdict.inTurn(two, List.of(2), Set.of(3), lags).refusals()).hasSize(1);
+    }
+
+    @Test
+    void itsTurnMendsNoDisk() {
+        List<RunningQuorum> all = running("majority", 1, 2, 3);
+        lags.look(all.get(0), 9, Map.of(1, 0L, 2, 0L, 3, 0L), Set.of(3));
+
+        assertThat(StopVerdict.inTurn(all, List.of(3), Set.of(), lags).refusals()).isEmpty();
+        assertThat(StopVerdict.inTurn(all, ORDER, Set.of(), lags).refusals())
+                .hasSize(2)
+                .allMatch(refusal -> refusal.endsWith("or full: [3]"));
     }
 }
