@@ -37,10 +37,13 @@ public final class OverloadDetector {
     /** A lull that lasts for less than this many calls is chance, unless it recurs. */
     private static final int CHANCE_CALLS = 16;
 
-    /** For this long after a refusal, fewer steps of growth prove that the overload goes on. */
+    /** For this long after a proven overload, fewer steps of growth show that it goes on. */
     private static final long RELAPSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final int RELAPSE_STEPS = 2;
+
+    /** A shorter relapse may be a mere surge, and so makes no further one likelier. */
+    private static final long RELAPSE_PROOF_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** A longer queue is a new burst or a new overload, and is judged like any other. */
     private static final double RELAPSE_SECONDS_OF_WORK_MAX = 3;
@@ -71,6 +74,11 @@ public final class OverloadDetector {
     private int lengthMax;
     private long refusedNanos;
 
+    /** From when the current overload counts as proven, and the last refusal of a proven one. */
+    private long provenNanos;
+
+    private long provenRefusalNanos;
+
     /** The time of {@link #CHANCE_CALLS} at the last refusal. */
     private long chanceNanos;
 
@@ -87,7 +95,7 @@ public final class OverloadDetector {
         this.succeededNanos = steppedNanos;
         this.resumedNanos = steppedNanos;
         this.lullNanos = steppedNanos;
-        this.refusedNanos = steppedNanos - RELAPSE_NANOS;
+        this.provenRefusalNanos = steppedNanos - RELAPSE_NANOS;
     }
 
     /** Whether a new call may join a queue of this length. */
@@ -143,6 +151,7 @@ public final class OverloadDetector {
             return 0;
         }
         isOverloaded = true;
+        provenNanos = waitsTooLong ? nowNanos : nowNanos + RELAPSE_PROOF_NANOS;
         recordRefusal(nowNanos);
         forgetGrowth(waitsTooLong ? 0 : length);
         return waitsTooLong ? length - lengthMax : 0;
@@ -151,12 +160,15 @@ public final class OverloadDetector {
     private boolean hasRelapsed(int length, long nowNanos) {
         return !isOverloaded
                 && steps >= RELAPSE_STEPS
-                && nowNanos - refusedNanos < RELAPSE_NANOS
+                && nowNanos - provenRefusalNanos < RELAPSE_NANOS
                 && length <= RELAPSE_SECONDS_OF_WORK_MAX * perSecond.get(nowNanos);
     }
 
     private void recordRefusal(long nowNanos) {
         refusedNanos = nowNanos;
+        if (nowNanos - provenNanos >= 0) {
+            provenRefusalNanos = nowNanos;
+        }
         chanceNanos = (long) (TimeUnit.SECONDS.toNanos(CHANCE_CALLS) / perSecond.get(nowNanos));
     }
 

@@ -124,6 +124,37 @@ class OverloadDetectorTest {
     }
 
     @Test
+    void aRelapseThatLastsIsAnOverloadLikeAnyOther() {
+        run(10, 20);
+        refusedLate = 0;
+
+        for (int i = 0; i < 3; i++) {
+            run(4, 7);
+            run(10, 20);
+        }
+
+        assertThat(refusedLate).isZero();
+    }
+
+    @Test
+    void shortSurgesAreServedAgainSomeTimeAfterAnOverload() {
+        run(10, 20);
+        surge(3);
+        refused = 0;
+
+        surge(10);
+
+        assertThat(refused).isZero();
+    }
+
+    private void surge(int times) {
+        for (int i = 0; i < times; i++) {
+            run(4, 5);
+            run(1, 20);
+        }
+    }
+
+    @Test
     void aSteepOverloadSoonAfterAnotherIsCutShortAsUsual() {
         run(10, 20);
         run(2, 9);
