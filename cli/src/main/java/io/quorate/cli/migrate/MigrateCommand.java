@@ -38,6 +38,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code quorate migrate NAME}. */
@@ -49,6 +50,12 @@ final class MigrateCommand extends BaseCommand {
     private final Endpoints endpoints;
 
     @Mixin private MigrationSourceOptions options = new MigrationSourceOptions();
+
+    @Option(
+            names = "--no-users",
+            description =
+                    "Leaves out the users and roles of the source. Without it, the exit code is 1 if any is left out.")
+    private boolean skipsUsers;
 
     MigrateCommand(MigrationProvider provider, Endpoints endpoints) {
         this.provider = provider;
@@ -119,7 +126,7 @@ final class MigrateCommand extends BaseCommand {
 
     /** Adds its result to {@code json} and {@code lines}, and returns whether it is complete. */
     private boolean copyUsers(Target target, Json json, List<String> lines) {
-        if (target.users.equals(SourceUsers.NONE)) {
+        if (skipsUsers || target.users.equals(SourceUsers.NONE)) {
             return true;
         }
         UserCopy copy;
@@ -128,6 +135,9 @@ final class MigrateCommand extends BaseCommand {
             copy.run(target.users);
         }
         copy.left().forEach(what -> target.warn("not copied: " + what));
+        if (!copy.isComplete()) {
+            target.warn("users or roles are missing; to copy only the data, pass --no-users");
+        }
         json.put("users", copy.users());
         json.put("policies", copy.policies());
         json.put("usersLeft", copy.left());

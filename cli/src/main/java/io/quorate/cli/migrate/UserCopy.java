@@ -73,11 +73,12 @@ final class UserCopy {
     }
 
     /**
-     * Whether the cluster has all that the source gave out, except the user {@code default}, which
-     * is never copied.
+     * Whether the cluster has all users and policies of the source, except the user {@code
+     * default}, which is never copied.
      */
     boolean isComplete() {
-        return policies.size() == source.policies().size()
+        return !source.lacksUsers()
+                && policies.size() == source.policies().size()
                 && source.users().stream()
                         .map(user -> user.rights().getName())
                         .allMatch(

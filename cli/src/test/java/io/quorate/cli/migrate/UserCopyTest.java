@@ -114,4 +114,11 @@ class UserCopyTest {
         refusals.add(KvErrorCode.PERMISSION_DENIED);
         assertThat(copy(List.of(), user("v")).isComplete()).isFalse();
     }
+
+    @Test
+    void aCopyIsIncompleteIfTheSourceKeptUsersBack() {
+        UserCopy copy = new UserCopy(() -> table, this::write, true);
+        copy.run(new SourceUsers(List.of(), List.of(), List.of("all users"), List.of(), true));
+        assertThat(copy.isComplete()).isFalse();
+    }
 }

@@ -57,7 +57,7 @@ final class SourceRights {
                     "all users and roles: "
                             + e.getMessage()
                             + "; only a user with the role root may read them";
-            return new SourceUsers(List.of(), List.of(), List.of(problem), List.of());
+            return new SourceUsers(List.of(), List.of(), List.of(problem), List.of(), true);
         }
     }
 

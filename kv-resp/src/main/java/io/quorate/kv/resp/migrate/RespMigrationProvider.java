@@ -31,7 +31,7 @@ public final class RespMigrationProvider implements MigrationProvider {
         return List.of(
                 "Stop the writers first: each key is copied as it is at one moment, so writes to the source during the copy may be missed. If it notices any, the exit code is 1. All databases are copied, unless the URL names one. The source is only read.",
                 "A key appears in the cluster whole or not at all. Each key that is left out is named with the reason, and the exit code is then 1.",
-                "The ACL users come along with their passwords. Each user or rule that is left out is named. The exit code is 1 if the cluster does not take a user.");
+                "The ACL users come along with their passwords. Each user or rule that is left out is named.");
     }
 
     @Override

@@ -23,6 +23,7 @@ final class SourceAcl {
     private final List<SourceUsers.User> users = new ArrayList<>();
     private final List<String> left = new ArrayList<>();
     private final List<String> advice = new ArrayList<>();
+    private boolean lacksUsers;
 
     private SourceAcl() {}
 
@@ -43,20 +44,22 @@ final class SourceAcl {
     }
 
     private static SourceUsers leavingAll(String reason) {
-        return new SourceUsers(List.of(), List.of(), List.of("all users: " + reason), List.of());
+        return new SourceUsers(
+                List.of(), List.of(), List.of("all users: " + reason), List.of(), true);
     }
 
     /** Translates lines of ACL LIST. */
     static SourceUsers of(List<String> lines) {
         SourceAcl acl = new SourceAcl();
         lines.forEach(acl::add);
-        return new SourceUsers(acl.users, List.of(), acl.left, acl.advice);
+        return new SourceUsers(acl.users, List.of(), acl.left, acl.advice, acl.lacksUsers);
     }
 
     private void add(String line) {
         List<Bytes> words = rulesOf(line);
         if (words.size() < 2) {
             left.add("a line of ACL LIST that names no user");
+            lacksUsers = true;
             return;
         }
         String who = "user " + Grants.quote(words.get(1));
@@ -73,6 +76,7 @@ final class SourceAcl {
                 String shown = Grants.quote(Text.bytes(InvalidRule.shown(rule)));
                 if (!canBeLeftOut(rule)) {
                     left.add(who + ", because of its rule " + shown + ": " + e.getMessage());
+                    lacksUsers |= !words.get(1).toUtf8().equals(AccessControl.DEFAULT_USER);
                     return;
                 }
                 left.add("the rule " + shown + " of " + who + ": " + e.getMessage());

@@ -40,4 +40,12 @@ class SourceAclTest {
                         "user 'far', because of its rule 'db=99'");
         assertThat(copied.advice()).singleElement().asString().contains("boss");
     }
+
+    @Test
+    void onlyAWholeUserThatWouldHaveBeenCopiedIsLacking() {
+        assertThat(SourceAcl.of(List.of("user far on nopass ~* db=99")).lacksUsers()).isTrue();
+        assertThat(SourceAcl.of(List.of("user default on nopass db=99")).lacksUsers()).isFalse();
+        assertThat(SourceAcl.of(List.of("user shop on nopass ~*:cart")).lacksUsers()).isFalse();
+        assertThat(SourceAcl.of(List.of())).isEqualTo(SourceUsers.NONE);
+    }
 }
