@@ -29,16 +29,21 @@ final class Quota implements NodeService, StatusPart {
     private static final long FULL_PERIOD_MILLIS = 100;
     private static final double NEARLY_FULL = 0.9;
 
+    /** What the data may grow above the quota before it counts as overrun. */
+    static final long OVERRUN_BYTES = 16 << 20;
+
     /**
      * One measurement.
      *
      * @param quota the quota at that time; 0 for none
      * @param written the store's {@link VersionedStore#writtenBytes} before it
      * @param uncounted the part of the size that {@link VersionedStore#countedBytes} lacks
+     * @param lowest the smallest exact size since the data exceed this quota; {@link
+     *     Long#MAX_VALUE} if there is none
      */
-    private record Usage(long bytes, long quota, long written, long uncounted) {
+    private record Usage(long bytes, long quota, long written, long uncounted, long lowest) {
         Usage(long bytes, long quota, long written) {
-            this(bytes, quota, written, 0);
+            this(bytes, quota, written, 0, Long.MAX_VALUE);
         }
 
         boolean isFull() {
@@ -116,6 +121,14 @@ final class Quota implements NodeService, StatusPart {
         return last.quota() - store.countedBytes() - last.uncounted();
     }
 
+    /**
+     * Whether the data have grown by more than {@link #OVERRUN_BYTES} while they were too large.
+     */
+    boolean isOverrun() {
+        Usage last = usage;
+        return last.bytes() - last.lowest() > OVERRUN_BYTES;
+    }
+
     /** The beginning of the error for a refused write. */
     String subject() {
         return "namespace '" + name + "' has no room in its quota of " + size(usage.quota());
@@ -151,7 +164,9 @@ final class Quota implements NodeService, StatusPart {
         } else if (countMore()) {
             long counted = store.countedBytes();
             long bytes = store.dataBytes();
-            record(new Usage(bytes, quota, written, bytes - counted));
+            long earlier = quota == usage.quota() ? usage.lowest() : Long.MAX_VALUE;
+            long lowest = bytes > quota ? Math.min(earlier, bytes) : Long.MAX_VALUE;
+            record(new Usage(bytes, quota, written, bytes - counted, lowest));
         } else {
             // An unfinished count is too low, so it may only raise the size.
             record(

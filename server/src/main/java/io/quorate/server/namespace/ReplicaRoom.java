@@ -14,8 +14,17 @@ record ReplicaRoom(Quota quota, KvGroup group, Programs programs) implements Scr
     public boolean mustBound(KvCommand.Run call) {
         return quota.isSet()
                 && BoundedCall.accepts(call)
-                && LimitedCall.callIn(call).filter(this::runsScripts).isPresent()
-                && group.memberPrograms().mayBoundCalls(call.members());
+                && LimitedCall.callIn(call).filter(this::runsScripts).isPresent();
+    }
+
+    @Override
+    public boolean canBound(KvCommand.Run call) {
+        return group.memberPrograms().mayBoundCalls(call.members());
+    }
+
+    @Override
+    public boolean isOverrun() {
+        return quota.isOverrun();
     }
 
     private boolean runsScripts(KvCommand.Run call) {

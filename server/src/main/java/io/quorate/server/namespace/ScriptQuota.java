@@ -17,7 +17,8 @@ import java.util.function.Function;
 /**
  * Keeps scripts within a namespace's quota. What a script adds is known only when it is applied, so
  * the leader gives each call a share of the room, as a {@link BoundedCall}. A call that needs more
- * is proposed again with that much, or refused. Thread-safe.
+ * is proposed again with that much, or refused. While a node cannot take such calls, scripts are
+ * refused once the quota is overrun. Thread-safe.
  *
  * <p>Invariant: the shares of the calls under way never add up to more than the room.
  */
@@ -37,8 +38,14 @@ final class ScriptQuota implements CallBound {
     /** What it needs to know of its replica. No method blocks. */
     interface Room {
 
-        /** Whether there is a quota, the call may run a script, and all members can bound it. */
+        /** Whether there is a quota, and the call may run a script. */
         boolean mustBound(KvCommand.Run call);
+
+        /** Whether the call may be proposed as a {@link BoundedCall}. */
+        boolean canBound(KvCommand.Run call);
+
+        /** Whether the data have gone on growing far above the quota. */
+        boolean isOverrun();
 
         /** The quota less the size of the data, with all commands that have been applied. */
         long bytes();
@@ -71,8 +78,16 @@ final class ScriptQuota implements CallBound {
     public CompletionStage<KvOutcome.Replied> pass(
             KvCommand.Run call,
             Function<KvCommand.Run, CompletionStage<KvOutcome.Replied>> proposal) {
-        return room.mustBound(call)
-                ? attempt(call, proposal, reserveShare(), 1)
+        if (!room.mustBound(call)) {
+            return proposal.apply(call);
+        }
+        if (room.canBound(call)) {
+            return attempt(call, proposal, reserveShare(), 1);
+        }
+        return room.isOverrun()
+                ? CompletableFuture.failedStage(
+                        refusal(
+                                ", and has gone on growing, so it runs no scripts; delete keys with other commands, or raise the quota"))
                 : proposal.apply(call);
     }
 
@@ -152,10 +167,13 @@ final class ScriptQuota implements CallBound {
     }
 
     private ConsensusException refusal(long needed) {
+        return refusal(
+                " for the %d bytes that this script or command would add, so it has changed nothing; add less at once, delete keys, or raise the quota"
+                        .formatted(needed));
+    }
+
+    private ConsensusException refusal(String rest) {
         return new ConsensusException(
-                new ConsensusError.DiskFull(
-                        "%s for the %d bytes that this script or command would add, so it has changed nothing; add less at once, delete keys, or raise the quota"
-                                .formatted(room.subject(), needed)),
-                new QuotaFullException());
+                new ConsensusError.DiskFull(room.subject() + rest), new QuotaFullException());
     }
 }

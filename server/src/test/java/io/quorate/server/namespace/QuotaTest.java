@@ -3,18 +3,29 @@ package io.quorate.server.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Settings;
 import io.quorate.kv.KvCommand;
+import io.quorate.kv.KvLimits;
 import io.quorate.kv.KvOperation;
+import io.quorate.kv.KvStoreContext;
+import io.quorate.kv.MemoryKvStoreProvider;
+import io.quorate.kv.PositionedCommand;
 import io.quorate.kv.health.Concern;
+import io.quorate.kv.program.Programs;
 import io.quorate.kv.protocol.access.Requester;
+import io.quorate.kv.state.KeptWindow;
+import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.node.TestNamespaces;
 import io.quorate.server.node.TestNodes;
 import io.quorate.server.status.StatusAssembler;
+import io.quorate.server.thread.ManualScheduler;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +78,46 @@ class QuotaTest {
             awaitPut(shop, 64);
             assertThat(Concern.allOf(status.get().build()))
                     .noneMatch(each -> each.problem().contains("quota"));
+        }
+    }
+
+    @Test
+    void growthAboveTheQuotaCountsFromTheSmallestSize() {
+        MemoryKvStoreProvider memory = new MemoryKvStoreProvider();
+        VersionedStore store =
+                new VersionedStore(
+                        memory.open(
+                                new KvStoreContext(
+                                        directory,
+                                        KvLimits.DEFAULT,
+                                        false,
+                                        Settings.defaults(memory))),
+                        KeptWindow.DEFAULT,
+                        Programs.of());
+        ManualScheduler scheduler = new ManualScheduler(0);
+        Quota quota =
+                new Quota("shop", () -> QUOTA, listener -> () -> {}, store, state -> {}, scheduler);
+        quota.start();
+        List<Boolean> overruns = new ArrayList<>();
+
+        for (int mebibytes : List.of(20, 35, 10, 25, 27, 25)) {
+            fill(store, mebibytes);
+            scheduler.advance(10_000);
+            overruns.add(quota.isOverrun());
+        }
+
+        assertThat(overruns).containsExactly(false, false, false, false, true, false);
+    }
+
+    private static void fill(VersionedStore store, int mebibytes) {
+        Bytes value = Bytes.wrap(new byte[VALUE_BYTES]);
+        for (int key = 0; key < (40 << 20) / VALUE_BYTES; key++) {
+            KvOperation operation =
+                    key < (mebibytes << 20) / VALUE_BYTES
+                            ? new KvOperation.Put("default", key(key), value)
+                            : new KvOperation.Delete("default", key(key));
+            KvCommand command = new KvCommand(new KvCommand.Write(operation), Optional.empty(), 0);
+            store.apply(List.of(new PositionedCommand(store.appliedPosition() + 1, command)));
         }
     }
 

@@ -29,12 +29,23 @@ class ScriptQuotaTest {
     private final ScriptQuota quota = new ScriptQuota(new FakeRoom(), 64 * MIB);
     private long room = 10 * MIB;
     private boolean isFull;
+    private boolean canBound = true;
     private int boundedCalls;
 
     private final class FakeRoom implements ScriptQuota.Room {
         @Override
         public boolean mustBound(KvCommand.Run call) {
             return true;
+        }
+
+        @Override
+        public boolean canBound(KvCommand.Run call) {
+            return canBound;
+        }
+
+        @Override
+        public boolean isOverrun() {
+            return room < -Quota.OVERRUN_BYTES;
         }
 
         @Override
@@ -67,7 +78,10 @@ class ScriptQuotaTest {
                         (reply, failure) -> {
                             if (failure != null) {
                                 assertThat(failure)
-                                        .hasMessageContaining("no room for the " + growth);
+                                        .hasMessageContaining(
+                                                canBound
+                                                        ? "no room for the " + growth
+                                                        : "runs no scripts");
                             }
                             return failure == null;
                         })
@@ -139,5 +153,17 @@ class ScriptQuotaTest {
 
         assertThat(run(1, -MIB)).isOne();
         assertThat(run(1, 10_000)).isOne();
+    }
+
+    @Test
+    void whileCallsCannotBeBoundedAnOverrunStopsScripts() {
+        canBound = false;
+        assertThat(run(1, 10 * MIB + Quota.OVERRUN_BYTES)).isOne();
+        assertThat(run(1, 1)).isOne();
+        assertThat(run(1, 1)).isZero();
+        assertThat(boundedCalls).isZero();
+
+        canBound = true;
+        assertThat(run(1, -MIB)).isOne();
     }
 }
