@@ -6,6 +6,7 @@ import io.quorate.testing.soak.Seeded;
 import io.quorate.testing.soak.Seeds;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.SimOptions;
+import io.quorate.testkit.sim.SimReport;
 import io.quorate.testkit.sim.Simulation;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -17,11 +18,7 @@ class MockSimulationTest {
 
     private static final boolean IS_SOAK = Boolean.getBoolean("quorate.soak");
 
-    /**
-     * Half of all worlds end with a power loss. Mode immediate applies before it syncs, so its
-     * leader may then refuse to start, as it should.
-     */
-    private static final String LOST_BEFORE_SYNC = "positions that the log never held";
+    private static final int TRACE_LINES = 10_000;
 
     private static Simulation<MockMessage> simulation(boolean immediate, Set<Fault> faults) {
         MockConfig config =
@@ -58,15 +55,26 @@ class MockSimulationTest {
                         Fault.PAUSE,
                         Fault.CLOCK_RATE);
 
+        Simulation<MockMessage> simulation = simulation(true, faults);
         seeds.each(
                 IS_SOAK ? 30 : 10,
-                seed ->
-                        assertThat(
-                                        simulation(true, faults)
-                                                .run(seed)
-                                                .failure()
-                                                .filter(rule -> !rule.contains(LOST_BEFORE_SYNC)))
-                                .as("seed " + seed)
-                                .isEmpty());
+                seed -> {
+                    SimReport report = simulation.run(seed);
+                    if (!isLossOfUnsyncedWrites(simulation, report)) {
+                        assertThat(report.failure()).as("seed " + seed).isEmpty();
+                    }
+                });
+    }
+
+    /**
+     * Half of all worlds end with a power loss. Mode immediate applies before it syncs, so its
+     * leader may then refuse to start, as it should. Such a world has converged before.
+     */
+    private static boolean isLossOfUnsyncedWrites(Simulation<?> simulation, SimReport report) {
+        return report.failure()
+                        .filter(rule -> rule.contains("positions that the log never held"))
+                        .isPresent()
+                && simulation.trace(report.seed(), TRACE_LINES).trace().stream()
+                        .anyMatch(line -> line.contains("all nodes lose power"));
     }
 }
