@@ -8,14 +8,16 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.v1.StatusReply;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -23,8 +25,8 @@ import java.util.function.Supplier;
 
 /**
  * Requests the status of the given nodes and of the members they list, within one timeout. The
- * members behind an application's admin port get a second one, and so do those whose names take
- * long to look up.
+ * members behind an application's admin port get a second one. A slow lookup of a name extends the
+ * round too, to two timeouts in all.
  */
 final class StatusRound implements AutoCloseable {
 
@@ -41,7 +43,9 @@ final class StatusRound implements AutoCloseable {
     private final KvClientConfig config;
     private boolean isRelayed = true;
     private final SharedTimeout time = new SharedTimeout();
-    private final List<KvClient> clients = new ArrayList<>();
+    private final SharedTimeout extendedTime = new SharedTimeout();
+    private volatile boolean isExtended;
+    private final List<KvClient> clients = new CopyOnWriteArrayList<>();
 
     /**
      * For each endpoint in the order of the calls, an action that adds its outcome to the result.
@@ -76,7 +80,6 @@ final class StatusRound implements AutoCloseable {
         boolean isDone = false;
         boolean isRelayed = false;
         while (!next.isEmpty() || !isDone) {
-            awaitLookups(next);
             next.forEach(endpoint -> outcomes.put(endpoint, call(endpoint)));
             // Wait for the pending calls, for at most half of the remaining time, before calling
             // newly discovered members. Without a wait, a node whose reply is pending could be
@@ -103,42 +106,46 @@ final class StatusRound implements AutoCloseable {
         return nodes;
     }
 
-    /** A slow name server must not make healthy nodes look unreachable. */
-    private void awaitLookups(Set<String> routes) {
-        long begin = System.nanoTime();
-        CompletableFuture<?>[] ends =
-                routes.stream()
-                        .flatMap(
-                                route ->
-                                        HostPort.findLenient(NodeRoute.parse(route).endpoint())
-                                                .stream())
+    /** A slow name server must not make a healthy node look unreachable, nor hold up the others. */
+    private CompletableFuture<StatusReply> statusAfterLookup(String route) {
+        Duration extended = extendedLeft();
+        Optional<String> name =
+                HostPort.findLenient(NodeRoute.parse(route).endpoint())
                         .map(HostPort::host)
                         .filter(
                                 host ->
                                         HostLookups.isName(host)
-                                                && LOOKUPS.addresses(host).isEmpty())
-                        .map(StatusRound::lookUp)
-                        .toArray(CompletableFuture<?>[]::new);
-        CompletableFuture.allOf(ends)
-                .completeOnTimeout(null, config.timeout().toNanos(), TimeUnit.NANOSECONDS)
-                .join();
-        if (System.nanoTime() - begin > FRESH.toNanos()) {
-            time.restart();
+                                                && LOOKUPS.addresses(host).isEmpty());
+        if (name.isEmpty()) {
+            return status(route, this::left);
         }
+        long begin = System.nanoTime();
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        LOOKUPS.lookUp(name.get(), () -> ended.complete(null));
+        return ended.completeOnTimeout(null, extended.toNanos() / 2, TimeUnit.NANOSECONDS)
+                .thenComposeAsync(
+                        over -> {
+                            if (System.nanoTime() - begin
+                                    > Math.min(FRESH.toNanos(), config.timeout().toNanos() / 2)) {
+                                isExtended = true;
+                            }
+                            return status(route, this::left);
+                        },
+                        DIAGNOSES);
     }
 
-    private static CompletableFuture<?> lookUp(String host) {
-        CompletableFuture<Void> ended = new CompletableFuture<>();
-        LOOKUPS.lookUp(host, () -> ended.complete(null));
-        return ended;
+    private Duration extendedLeft() {
+        return extendedTime.left(config.timeout().multipliedBy(2));
     }
 
     private Duration left() {
-        return time.left(config.timeout());
+        return isExtended
+                ? Collections.min(List.of(config.timeout(), extendedLeft()))
+                : time.left(config.timeout());
     }
 
     private CompletableFuture<Consumer<NodeReplies>> call(String endpoint) {
-        return status(endpoint, this::left)
+        return statusAfterLookup(endpoint)
                 .<Consumer<NodeReplies>>thenApply(reply -> nodes -> nodes.add(endpoint, reply))
                 .exceptionallyAsync(
                         failure -> NodeReplies.diagnosed(config, endpoint, failure), DIAGNOSES);
