@@ -23,12 +23,12 @@ public interface GroupAdmin {
     Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(10);
 
     /**
-     * How long {@link #snapshot}, {@link #digest} and {@link #backup} wait for work that makes no
-     * {@linkplain #progress progress}. Nothing else limits their time. A snapshot or a backup then
-     * fails with {@link ConsensusError.Timeout}, whose cause names the node and the step. A digest
-     * leaves that member out.
+     * How long {@link #snapshot} and {@link #backup} wait for work that shows no {@linkplain
+     * #progress progress}. It is long, since a step such as {@link StateMachine#prepareSnapshot}
+     * may work without showing any. They then fail with {@link ConsensusError.Timeout}, whose cause
+     * names the node and the step.
      */
-    Duration STANDSTILL_TIMEOUT = Duration.ofMinutes(5);
+    Duration STANDSTILL_TIMEOUT = Duration.ofHours(1);
 
     /** The members, as the leader has them. */
     CompletionStage<Membership> members();
@@ -82,6 +82,11 @@ public interface GroupAdmin {
      * becomes a {@link Concern} at each, and one that has {@linkplain
      * StateComparison.Verdict#DIVERGED diverged} stops. It needs no leader. A call joins a running
      * comparison, as in {@link #snapshot}.
+     *
+     * <p>It waits for members that show {@linkplain #progress progress} with reading their state,
+     * and leaves out one that shows none for ten minutes. Once a member is done, that limit is 3 s
+     * and four times what that member has needed. A member that is still catching up counts as
+     * showing none.
      */
     CompletionStage<StateComparison> digest();
 
@@ -105,7 +110,10 @@ public interface GroupAdmin {
      */
     CompletionStage<Long> backupLocal(Path file);
 
-    /** The snapshot, the digest and the backups on which this replica works at present. */
+    /**
+     * The snapshot, the digest and the requested backups on which this replica works at present.
+     * For scheduled backups, see {@link #backupStatus}.
+     */
     List<OperationProgress> progress();
 
     /** Empty unless the replica has {@linkplain ReplicaBuilder#backups scheduled backups}. */

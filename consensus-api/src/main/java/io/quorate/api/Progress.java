@@ -1,11 +1,14 @@
 package io.quorate.api;
 
 import io.quorate.api.support.SpoolFolder;
+import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Progress {
 
+    /** The step of an operation whose task is queued on the apply lane. */
+    public static final String WAITS_FOR_STATE = "waits for its state machine";
+
+    /** The step that {@link #awaitThread} begins. */
+    public static final String WAITS_FOR_THREAD = "waits for a background thread";
+
     /** Null outside a step: a value that stays on a thread of the host keeps its class loader. */
     private static final ThreadLocal<@Nullable Step> CURRENT = new ThreadLocal<>();
 
@@ -26,6 +35,7 @@ public final class Progress {
 
     private final OperationProgress.Kind kind;
     private final AtomicLong shared;
+    private final AtomicLong neighbours;
     private final AtomicLong ticks = new AtomicLong();
     private volatile @Nullable Step step;
 
@@ -40,6 +50,16 @@ public final class Progress {
      * @param shared counts the work of all of them
      */
     public Progress(OperationProgress.Kind kind, AtomicLong shared) {
+        this(kind, shared, new AtomicLong());
+    }
+
+    /**
+     * Counts an operation that also shares its threads with those of another kind.
+     *
+     * @param neighbours counts the work of that kind
+     */
+    public Progress(OperationProgress.Kind kind, AtomicLong shared, AtomicLong neighbours) {
+        this.neighbours = neighbours;
         this.kind = kind;
         this.shared = shared;
     }
@@ -61,8 +81,23 @@ public final class Progress {
 
     /** Begins a step that advances with the operations that share this one's count. */
     public void awaitTurn() {
-        String text = "waits for its turn";
-        follow(text, () -> Optional.of(new OperationProgress(kind, text, 0, shared.get())));
+        await("waits for its turn", shared::get);
+    }
+
+    /** Begins a step that advances with all operations that may occupy this one's thread. */
+    public void awaitThread() {
+        await(WAITS_FOR_THREAD, () -> shared.get() + neighbours.get());
+    }
+
+    private void await(String text, LongSupplier work) {
+        follow(text, () -> Optional.of(new OperationProgress(kind, text, 0, work.getAsLong())));
+    }
+
+    /** Lets an operation advance with the work ahead of it, if it is at the given step. */
+    public static OperationProgress behind(OperationProgress shown, String step, long ticks) {
+        return shown.step().equals(step)
+                ? new OperationProgress(shown.kind(), step, shown.bytes(), shown.ticks() + ticks)
+                : shown;
     }
 
     /** Runs a step, which counts what the calling thread reports. It is shown until the next. */
@@ -107,6 +142,12 @@ public final class Progress {
     public static OutputStream counted(OutputStream out) {
         Step running = CURRENT.get();
         return running == null ? out : new CountedStream(out, running);
+    }
+
+    /** Reports what is read to the step that the calling thread runs, if there is one. */
+    public static InputStream counted(InputStream in) {
+        Step running = CURRENT.get();
+        return running == null ? in : new CountedInput(in, running);
     }
 
     private final class Step {
@@ -167,6 +208,31 @@ public final class Progress {
             out.write(bytes, offset, length);
             total += length;
             step.reach(total);
+        }
+    }
+
+    private static final class CountedInput extends FilterInputStream {
+        private final Step step;
+        private long total;
+
+        CountedInput(InputStream in, Step step) {
+            super(in);
+            this.step = step;
+            this.total = step.bytes.getOpaque();
+        }
+
+        @Override
+        public int read() throws IOException {
+            step.reach(++total);
+            return in.read();
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            int read = in.read(bytes, offset, length);
+            total += Math.max(0, read);
+            step.reach(total);
+            return read;
         }
     }
 }

@@ -44,6 +44,29 @@ class ProgressTest {
         assertThat(advancesWithAnother()).isFalse();
     }
 
+    @Test
+    void anotherKindOfWorkCountsOnlyWhileItWaitsForAThread() {
+        AtomicLong neighbours = new AtomicLong();
+        Progress waiting = new Progress(SNAPSHOT, shared, neighbours);
+        waiting.awaitTurn();
+        Optional<OperationProgress> before = waiting.read();
+        neighbours.incrementAndGet();
+        assertThat(waiting.read()).isEqualTo(before);
+
+        waiting.awaitThread();
+        before = waiting.read();
+        neighbours.incrementAndGet();
+        assertThat(waiting.read()).isNotEqualTo(before);
+    }
+
+    @Test
+    void theWorkAheadCountsOnlyAtTheStepThatWaitsForIt() {
+        OperationProgress waiting = new OperationProgress(SNAPSHOT, Progress.WAITS_FOR_STATE, 0, 1);
+
+        assertThat(Progress.behind(waiting, Progress.WAITS_FOR_STATE, 2).ticks()).isEqualTo(3);
+        assertThat(Progress.behind(waiting, Progress.WAITS_FOR_THREAD, 2)).isEqualTo(waiting);
+    }
+
     private boolean advancesWithAnother() {
         Optional<OperationProgress> before = progress.read();
         return new Progress(DIGEST, shared)

@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -52,6 +53,7 @@ public final class BackupTaker {
     private final Path folder;
     private final ConsensusEngine engine;
     private final Supplier<CompletionStage<Long>> read;
+    private final LongSupplier applied;
     private final Capture capture;
     private final StateCopies copies = new StateCopies();
     private final List<BackupJob> jobs = new CopyOnWriteArrayList<>();
@@ -61,7 +63,9 @@ public final class BackupTaker {
             Path folder,
             ConsensusEngine engine,
             Supplier<CompletionStage<Long>> read,
+            LongSupplier applied,
             Capture capture) {
+        this.applied = applied;
         this.origin = origin;
         this.folder = folder;
         this.engine = engine;
@@ -74,14 +78,17 @@ public final class BackupTaker {
      *
      * @param folder the node's folder, for temporary files
      * @param read makes a linearizable read, and completes with the position of the state
+     * @param applied the position of the state, which moves before a write is acknowledged
      */
     public static BackupTaker ofServer(
             BackupOrigin origin,
             Path folder,
             ConsensusEngine engine,
             Supplier<CompletionStage<Long>> read,
+            LongSupplier applied,
             Supplier<StateSnapshot> view) {
-        return new BackupTaker(origin, folder, engine, read, (position, job) -> view.get());
+        return new BackupTaker(
+                origin, folder, engine, read, applied, (position, job) -> view.get());
     }
 
     /**
@@ -89,17 +96,20 @@ public final class BackupTaker {
      *
      * @param folder the node's folder, for temporary files
      * @param reads makes a read, and retries it through elections
+     * @param applied as for {@link #ofServer}
      */
     public static BackupTaker ofApplication(
             EngineContext context,
             Path folder,
             SwitchableEngine engine,
-            Function<ReadMode, CompletionStage<ReadResult>> reads) {
+            Function<ReadMode, CompletionStage<ReadResult>> reads,
+            LongSupplier applied) {
         return new BackupTaker(
                 new BackupOrigin(context.cluster(), context.self(), true, context.group()),
                 folder,
                 engine,
                 () -> reads.apply(ReadMode.LINEARIZABLE).thenApply(BackupTaker::positionOf),
+                applied,
                 (position, job) -> StoredState.take(engine, position, job));
     }
 
@@ -199,7 +209,7 @@ public final class BackupTaker {
 
     /** The position that a backup must have, once this replica has applied it. */
     CompletionStage<Long> required(boolean local) {
-        return local ? CompletableFuture.completedStage(engine.status().applied()) : read.get();
+        return local ? CompletableFuture.completedStage(applied.getAsLong()) : read.get();
     }
 
     private long awaitRequired(boolean local, BackupJob job)

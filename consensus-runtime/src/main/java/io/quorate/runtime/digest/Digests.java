@@ -10,6 +10,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.OperationProgress;
+import io.quorate.api.Progress;
 import io.quorate.api.StateComparison;
 import io.quorate.api.StateComparison.Result;
 import io.quorate.api.StateComparison.Verdict;
@@ -197,15 +198,30 @@ public final class Digests implements AutoCloseable {
 
     /** What a request for the state waits for. */
     private OperationProgress ownWork() {
+        Optional<OperationProgress> snapshot = group.snapshot.get();
         return reader.progress()
-                .or(group.snapshot)
+                .map(own -> Progress.behind(own, Progress.WAITS_FOR_THREAD, ticksOf(snapshot)))
+                .or(() -> snapshot)
                 .orElseGet(
                         () ->
                                 new OperationProgress(
                                         OperationProgress.Kind.DIGEST,
-                                        "waits for its state machine",
+                                        Progress.WAITS_FOR_STATE,
                                         0,
                                         0));
+    }
+
+    /** Lets a snapshot that waits for a lane advance with the hashing of this replica's state. */
+    public OperationProgress behindHashing(OperationProgress snapshot) {
+        long ticks = ticksOf(reader.progress());
+        return Progress.behind(
+                Progress.behind(snapshot, Progress.WAITS_FOR_STATE, ticks),
+                Progress.WAITS_FOR_THREAD,
+                ticks);
+    }
+
+    private static long ticksOf(Optional<OperationProgress> work) {
+        return work.map(OperationProgress::ticks).orElse(0L);
     }
 
     /** The position of the state. It moves before a command's result is known. */

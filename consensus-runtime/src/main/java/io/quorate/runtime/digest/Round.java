@@ -1,7 +1,6 @@
 package io.quorate.runtime.digest;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.GroupAdmin;
 import io.quorate.api.NodeId;
 import io.quorate.api.OperationProgress;
 import io.quorate.runtime.digest.DigestMessages.Answer;
@@ -31,7 +30,10 @@ final class Round {
 
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long STANDSTILL_NANOS = GroupAdmin.STANDSTILL_TIMEOUT.toNanos();
+    private static final long STANDSTILL_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    /** How long a member that was at work may not answer, as in a pause of its collector. */
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** A round that is over sooner needs no messages about progress. */
     private static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -80,6 +82,10 @@ final class Round {
     private final Set<NodeId> open = new TreeSet<>();
     private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     private final Map<NodeId, Work> works = new TreeMap<>();
+
+    /** For the members whose last answer was that they work, how long the round had run then. */
+    private final Map<NodeId, Long> workingNanos = new TreeMap<>();
+
     private long ticks;
     private volatile Optional<OperationProgress> progress = Optional.empty();
 
@@ -127,18 +133,23 @@ final class Round {
         boolean isFinal =
                 answer.map(Answer::stage)
                         .map(stage -> stage == Stage.DONE || stage == Stage.MISSED)
-                        .orElse(true);
+                        .orElseGet(() -> !mayBePaused(member, elapsed));
         if (isFinal || elapsed - workOf(member).sinceNanos >= limitNanos) {
             open.remove(member);
             showProgress();
             completeIfOver();
         } else {
-            if (elapsed >= QUICK_NANOS && answer.orElseThrow().stage() == Stage.WORKING) {
+            if (elapsed >= QUICK_NANOS && workingNanos.containsKey(member)) {
                 askProgress(member);
             }
             long pause = Math.min(PAUSE_NANOS_MAX, Math.max(PAUSE_NANOS_MIN, elapsed / 4));
             lanes.loopAfter(pause, () -> poll(member));
         }
+    }
+
+    private boolean mayBePaused(NodeId member, long elapsed) {
+        Long last = workingNanos.get(member);
+        return last != null && elapsed - last < SILENCE_NANOS;
     }
 
     /**
@@ -180,6 +191,11 @@ final class Round {
 
     private void record(NodeId member, Answer answer, long elapsed) {
         answers.put(member, answer);
+        if (answer.stage() == Stage.WORKING) {
+            workingNanos.put(member, elapsed);
+        } else {
+            workingNanos.remove(member);
+        }
         if (!isAnyDone && answer.stage() == Stage.DONE) {
             isAnyDone = true;
             limitNanos = Math.min(STANDSTILL_NANOS, LAG_NANOS + 4 * elapsed);

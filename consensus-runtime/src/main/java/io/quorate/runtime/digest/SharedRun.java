@@ -35,7 +35,7 @@ public final class SharedRun<T> {
     }
 
     /**
-     * Asks for a result. Cancelling it ends no run, but spares the next.
+     * Asks for a result.
      *
      * @param accepts whether the result of a run that has begun before this call will do
      */
@@ -53,7 +53,6 @@ public final class SharedRun<T> {
             early = List.of(request);
             return true;
         }
-        late.removeIf(each -> each.result.isDone());
         late.add(request);
         return false;
     }
@@ -69,7 +68,7 @@ public final class SharedRun<T> {
         List<Request<T>> next = new ArrayList<>();
         synchronized (this) {
             served = new ArrayList<>(early);
-            late.removeIf(each -> each.result.isDone());
+
             for (Request<T> each : late) {
                 (failure == null && each.accepts.test(value) ? served : next).add(each);
             }

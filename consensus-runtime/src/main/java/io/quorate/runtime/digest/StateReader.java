@@ -154,7 +154,7 @@ final class StateReader {
             CompletableFuture<Reading> result) {
         Hashing started = new Hashing(snapshot, hash, lanes.nanoTime() - startNanos, result);
         hashing = started;
-        progress.awaitTurn();
+        progress.awaitThread();
         lanes.background(started::run);
         if (isClosed) {
             close();

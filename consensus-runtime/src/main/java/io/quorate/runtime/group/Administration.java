@@ -16,7 +16,6 @@ import io.quorate.runtime.backup.BackupSaves;
 import io.quorate.runtime.digest.Digests;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
-import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.poll.Polls;
 import io.quorate.runtime.poll.Standstill;
@@ -250,7 +249,7 @@ final class Administration implements GroupAdmin {
     @Override
     public CompletionStage<Long> snapshot() {
         CompletableFuture<Long> taken = group.snapshot().toCompletableFuture();
-        standstill.watch(taken, () -> ServingLane.snapshotOf(group.engine()));
+        standstill.watch(taken, group::snapshotProgress);
         return deliver(taken);
     }
 

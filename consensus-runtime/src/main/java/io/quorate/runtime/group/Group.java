@@ -145,7 +145,11 @@ public final class Group implements AutoCloseable {
                 ? backupFolder.map(
                         folder ->
                                 BackupTaker.ofApplication(
-                                        context, folder, switchable, sessions.orElseThrow()::read))
+                                        context,
+                                        folder,
+                                        switchable,
+                                        sessions.orElseThrow()::read,
+                                        digests.orElseThrow()::position))
                 : Optional.empty();
     }
 
@@ -353,9 +357,14 @@ public final class Group implements AutoCloseable {
                                         : CompletableFuture.completedStage(taken));
     }
 
+    Optional<OperationProgress> snapshotProgress() {
+        return ServingLane.snapshotOf(engine)
+                .map(own -> digests.map(part -> part.behindHashing(own)).orElse(own));
+    }
+
     List<OperationProgress> progress() {
         List<OperationProgress> all = new ArrayList<>();
-        ServingLane.snapshotOf(engine).ifPresent(all::add);
+        snapshotProgress().ifPresent(all::add);
         digests.flatMap(Digests::progress).ifPresent(all::add);
         backups.map(BackupTaker::progress).ifPresent(all::addAll);
         return List.copyOf(all);

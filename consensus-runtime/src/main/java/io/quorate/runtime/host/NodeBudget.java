@@ -24,7 +24,8 @@ public final class NodeBudget {
     private final Permits taking;
     private final Permits receiving;
     private final Permits sending;
-    private final AtomicLong work = new AtomicLong();
+    private final AtomicLong snapshotWork = new AtomicLong();
+    private final AtomicLong digestWork = new AtomicLong();
 
     /** When the last reserved turn for a digest ends. Guarded by this. */
     private OptionalLong digestTurnsEndNanos = OptionalLong.empty();
@@ -82,7 +83,9 @@ public final class NodeBudget {
      * @hidden
      */
     public Progress newProgress(OperationProgress.Kind kind) {
-        return new Progress(kind, work);
+        return kind == OperationProgress.Kind.DIGEST
+                ? new Progress(kind, digestWork, snapshotWork)
+                : new Progress(kind, snapshotWork, digestWork);
     }
 
     Permits.Holder toTakeSnapshots() {

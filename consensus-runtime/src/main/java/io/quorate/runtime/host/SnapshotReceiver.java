@@ -3,6 +3,8 @@ package io.quorate.runtime.host;
 import io.quorate.api.Channel;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
+import io.quorate.api.OperationProgress;
+import io.quorate.api.Progress;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.SnapshotStore.Draft;
@@ -86,6 +88,7 @@ final class SnapshotReceiver {
 
     private final StateMachine stateMachine;
     private final SnapshotStore store;
+    private final Progress restoring = new Progress(OperationProgress.Kind.SNAPSHOT);
     private final Lanes lanes;
     private final Outbox<?> outbox;
     private final Host host;
@@ -130,6 +133,11 @@ final class SnapshotReceiver {
     /** Whether a snapshot has arrived whole, and is being stored or restored. */
     boolean isInstalling() {
         return incoming != null && incoming.complete;
+    }
+
+    /** Changes while the state machine reads a peer's snapshot. Any thread may ask. */
+    long restoreTicks() {
+        return restoring.read().map(OperationProgress::ticks).orElse(0L);
     }
 
     private static boolean awaitsDisk(Incoming transfer) {
@@ -318,7 +326,12 @@ final class SnapshotReceiver {
                 Attempt.run(
                         () -> {
                             if (stateMachine.lastApplied() < snapshot.position()) {
-                                restore(stateMachine, store, snapshot);
+                                restoring.during(
+                                        "restores a snapshot",
+                                        () -> {
+                                            restore(stateMachine, store, snapshot);
+                                            return snapshot;
+                                        });
                             }
                         },
                         failure -> notInstalled(transfer, FutureFailure.of(failure)));
@@ -357,7 +370,7 @@ final class SnapshotReceiver {
     static void restore(StateMachine stateMachine, SnapshotStore store, SnapshotInfo snapshot)
             throws IOException {
         try (InputStream in = store.open(snapshot)) {
-            stateMachine.restore(snapshot.position(), in);
+            stateMachine.restore(snapshot.position(), Progress.counted(in));
         }
         long restored = stateMachine.lastApplied();
         Invariant.check(

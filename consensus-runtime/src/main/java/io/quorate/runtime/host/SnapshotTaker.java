@@ -39,8 +39,6 @@ final class SnapshotTaker {
     private static final int BUFFER_BYTES = 1 << 13;
     private static final long PREPARE_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
-    private static final String WAITS_FOR_STATE = "waits for its state machine";
-
     /** Callbacks to the replica. */
     interface Host {
         /** Runs {@code action} on the loop lane. */
@@ -164,7 +162,7 @@ final class SnapshotTaker {
         if (!busy) {
             busy = true;
             isCapturing = true;
-            progress.begin(WAITS_FOR_STATE);
+            progress.begin(Progress.WAITS_FOR_STATE);
             lanes.apply(this::prepareWithPermit);
         }
     }
@@ -178,7 +176,7 @@ final class SnapshotTaker {
         Runnable granted =
                 () -> {
                     limitPermit();
-                    progress.begin(WAITS_FOR_STATE);
+                    progress.begin(Progress.WAITS_FOR_STATE);
                     lanes.apply(this::prepare);
                 };
         progress.awaitTurn();
@@ -231,7 +229,7 @@ final class SnapshotTaker {
 
     private void prepared(StateSnapshot prepared) {
         isCapturing = false;
-        progress.awaitTurn();
+        progress.awaitThread();
         long position = prepared.position();
         if (position < position() || (position == position() && !store.isDamaged())) {
             lanes.background(

@@ -7,6 +7,7 @@ import io.quorate.api.EngineContext;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.NodeId;
 import io.quorate.api.OperationProgress;
+import io.quorate.api.Progress;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.support.FutureFailure;
@@ -201,9 +202,10 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         taker.take(outcome);
     }
 
-    /** Of the snapshot that is being taken. May be called on any thread. */
+    /** Of the snapshot that is being taken, or of an install ahead of it. Any thread may ask. */
     Optional<OperationProgress> progress() {
-        return taker.progress();
+        long ahead = receiver.restoreTicks();
+        return taker.progress().map(own -> Progress.behind(own, Progress.WAITS_FOR_STATE, ahead));
     }
 
     /** Whether a peer's snapshot has arrived whole, and is being stored or restored. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
+import io.quorate.api.EnvelopeListener;
 import io.quorate.api.FileSnapshot;
 import io.quorate.api.StateComparison;
 import io.quorate.api.StateMachine;
@@ -21,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -192,6 +194,29 @@ class RoundsTest {
                                                 "it makes no progress while it writes its snapshot"));
         assertThat(rig.node(1).digests.progress()).isEmpty();
         ofEngine.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, EQUAL", "40, NOT_COMPARED"})
+    void memberAtWorkMayBeSilentForAWhile(int seconds, StateComparison.Verdict verdict) {
+        rig.interval = Duration.ZERO;
+        rig.with(new Count(), new Count(), new Count());
+        List<StateSnapshot> ofEngines =
+                Stream.of(1, 2, 3)
+                        .map(node -> rig.node(node).digests.stateMachine().prepareSnapshot())
+                        .toList();
+        CompletableFuture<StateComparison> result = compare(1);
+        rig.run(Duration.ofSeconds(1));
+
+        EnvelopeListener hearing = rig.node(3).listener;
+        rig.node(3).listener = (channel, envelope) -> {};
+        rig.run(Duration.ofSeconds(seconds));
+        rig.node(3).listener = hearing;
+        ofEngines.forEach(StateSnapshot::close);
+        rig.run(MINUTE);
+
+        assertThat(result)
+                .isCompletedWithValueMatching(found -> found.members().get(2).verdict() == verdict);
     }
 
     @Test

@@ -47,16 +47,6 @@ class SharedRunTest {
 
         assertThat(first).isCompletedExceptionally();
         assertThat(second).isCompletedWithValue(1);
-    }
-
-    @Test
-    void noRunBeginsForACallerWhoHasGone() {
-        atLeast(1).cancel(false);
-        atLeast(2).cancel(false);
-
-        runs.get(0).complete(1);
-
-        assertThat(runs).hasSize(1);
         assertThat(shared.isRunning()).isFalse();
     }
 }

@@ -34,7 +34,7 @@ class StandstillTest {
 
         assertThatThrownBy(() -> result.getNow(0L))
                 .hasRootCauseMessage(
-                        "node 2 has made no progress with its snapshot for 300 s: it saves its state");
+                        "node 2 has made no progress with its snapshot for 3600 s: it saves its state");
     }
 
     @Test

@@ -51,6 +51,7 @@ public final class Backups {
                                 group.database()
                                         .readVersion(ReadMode.LINEARIZABLE)
                                         .thenApply(version -> store.appliedPosition()),
+                        store::appliedPosition,
                         store::view);
     }
 

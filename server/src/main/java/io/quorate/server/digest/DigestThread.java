@@ -4,7 +4,9 @@ import io.quorate.api.OperationProgress;
 import io.quorate.api.Progress;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.DaemonThreads;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,6 +28,7 @@ public final class DigestThread implements DigestWorker, NodeService {
 
     private final ExecutorService thread = DaemonThreads.whileNeeded("digests");
 
+    private final List<Runnable> onStop = new CopyOnWriteArrayList<>();
     private final Semaphore turns;
     private final Progress progress;
 
@@ -46,6 +49,11 @@ public final class DigestThread implements DigestWorker, NodeService {
     @Override
     public void execute(Runnable task) {
         thread.execute(() -> runInTurn(task));
+    }
+
+    @Override
+    public void onStop(Runnable action) {
+        onStop.add(action);
     }
 
     private void runInTurn(Runnable task) {
@@ -75,6 +83,7 @@ public final class DigestThread implements DigestWorker, NodeService {
     @Override
     public void stop() {
         thread.shutdownNow();
+        onStop.forEach(Runnable::run);
         DaemonThreads.awaitTermination(thread);
     }
 }

@@ -11,4 +11,7 @@ public interface DigestWorker extends Executor {
     default Optional<OperationProgress> progress() {
         return Optional.empty();
     }
+
+    /** Runs an action once the worker has stopped, and dropped the tasks that had not begun. */
+    default void onStop(Runnable action) {}
 }

@@ -12,6 +12,7 @@ import io.quorate.runtime.digest.DigestedStateMachine;
 import io.quorate.runtime.digest.IntervalDigests;
 import io.quorate.runtime.digest.RequestedDigests;
 import io.quorate.runtime.digest.SharedRun;
+import io.quorate.runtime.support.OpenResults;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.v1.NodeInfo;
@@ -33,6 +34,7 @@ public final class LatestDigests implements NodeInfoPart {
     private final Optional<IntervalDigests> digests;
     private final RequestedDigests requested;
     private final SharedRun<StateDigest> present;
+    private final OpenResults results = new OpenResults();
     private final DigestWorker worker;
     private final VersionedStore store;
     private final Scheduler scheduler;
@@ -53,6 +55,7 @@ public final class LatestDigests implements NodeInfoPart {
                                         store::view,
                                         worker,
                                         scheduler::nanoTime));
+        worker.onStop(() -> results.failAll(new ConsensusError.Closed()));
     }
 
     /**
@@ -73,7 +76,7 @@ public final class LatestDigests implements NodeInfoPart {
 
     private CompletionStage<StateDigest> hashPresent() {
         try {
-            return CompletableFuture.supplyAsync(store::digest, worker);
+            return results.add(CompletableFuture.supplyAsync(store::digest, worker));
         } catch (RejectedExecutionException e) {
             throw new ConsensusException(new ConsensusError.Closed(), e);
         }
@@ -89,7 +92,8 @@ public final class LatestDigests implements NodeInfoPart {
         if (position == 0 || position <= store.appliedPosition()) {
             return CompletableFuture.completedStage(Optional.empty());
         }
-        CompletionStage<Optional<Bytes>> digest = requested.at(position);
+        CompletionStage<Optional<Bytes>> digest =
+                results.add(requested.at(position).toCompletableFuture());
         scheduler.after(WAIT_MILLIS_MAX, () -> requested.giveUp(position));
         return digest;
     }
