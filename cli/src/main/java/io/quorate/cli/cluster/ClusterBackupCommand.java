@@ -30,7 +30,7 @@ import picocli.CommandLine.ScopeType;
             "That is default, unless --namespace names another. A warning names those that it leaves out, as does the field leftOut.",
             "The node at the first endpoint sends it, or the next one that can. It includes every"
                     + " write that was acknowledged before.",
-            NodeProgress.HELP,
+            NodeProgress.BACKUP_HELP,
             "The subcommands are for the scheduled backups of the table [backup] in a config."
         },
         footer = {

@@ -1,5 +1,7 @@
 package io.quorate.cli.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
 import io.quorate.admin.status.GroupStatus;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -38,6 +41,9 @@ record DigestRounds(
 
     /** How long the growth of the log is measured. */
     private static final long SAMPLE_MILLIS = 250;
+
+    /** As long as a node waits for the position of a digest. */
+    private static final long LAG_MILLIS_MAX = 3_000;
 
     /**
      * From this much data on, finding out first whether the log grows costs less than a round in
@@ -129,12 +135,58 @@ record DigestRounds(
                         && statuses.replies().values().stream()
                                 .anyMatch(reply -> reply.getDataBytes() >= LARGE_BYTES);
         NodeReplies nodes = isCostly ? ahead(digests, statuses, 1) : digests.at(0, statuses);
-        for (int attempt = 1;
-                attempt < ATTEMPTS_MAX && verdict(nodes) == Verdict.OPEN && positions(nodes) > 1;
-                attempt++) {
-            nodes = ahead(digests, nodes, attempt);
+        for (int attempt = 1; attempt < ATTEMPTS_MAX && isWorthRepeating(nodes); attempt++) {
+            nodes = withoutLagging(nodes, asked -> digests.ask(asked, LongOperations::status));
+            if (isWorthRepeating(nodes)) {
+                nodes = ahead(digests, nodes, attempt);
+            }
         }
         return nodes;
+    }
+
+    private static boolean isWorthRepeating(NodeReplies nodes) {
+        return verdict(nodes) == Verdict.OPEN && positions(nodes) > 1;
+    }
+
+    /**
+     * Leaves out the nodes that do not soon reach the furthest position of a round, since they
+     * would miss that of the next too.
+     *
+     * @param statuses asks nodes for their present status
+     */
+    static NodeReplies withoutLagging(NodeReplies round, UnaryOperator<NodeReplies> statuses)
+            throws InterruptedException {
+        long target =
+                round.replies().values().stream()
+                        .mapToLong(StatusReply::getDigestPosition)
+                        .max()
+                        .orElse(0);
+        Predicate<StatusReply> isBehind = status -> status.getApplied() < target;
+        NodeReplies now = statuses.apply(round);
+        for (long waited = 0;
+                waited < LAG_MILLIS_MAX && now.replies().values().stream().anyMatch(isBehind);
+                waited += SAMPLE_MILLIS) {
+            Thread.sleep(SAMPLE_MILLIS);
+            now = statuses.apply(now);
+        }
+        NodeReplies kept = now.onlyFailures();
+        now.replies()
+                .forEach(
+                        (route, status) -> {
+                            if (isBehind.test(status)) {
+                                kept.failures()
+                                        .put(
+                                                route,
+                                                "node %d is behind: it has applied position %d, and another %d"
+                                                        .formatted(
+                                                                status.getNode(),
+                                                                status.getApplied(),
+                                                                target));
+                            } else {
+                                kept.add(route, requireNonNull(round.replies().get(route)));
+                            }
+                        });
+        return kept;
     }
 
     /** A node whose replica does not run relays the call, and so replies without an error. */
@@ -165,7 +217,7 @@ record DigestRounds(
         }
         // A running digest is of an older position, and a request behind it would hold its own
         // view.
-        NodeReplies free = digests.ask(after, LongOperations::statusAfterDigests);
+        NodeReplies free = digests.ask(after, LongOperations::statusAfterDigest);
         return digests.at(decided(free) + (attempt + 1) * growth, free);
     }
 

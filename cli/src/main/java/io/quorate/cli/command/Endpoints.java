@@ -187,7 +187,7 @@ public final class Endpoints {
         return options.timeout().orElse(ConnectionOptions.DEFAULT_TIMEOUT);
     }
 
-    /** How long a snapshot, a digest or a backup may show no progress. */
+    /** How long a node may be silent, and its snapshot or digest may show no progress. */
     Duration standstill() {
         return options.timeout().orElse(LongOperations.STANDSTILL);
     }

@@ -13,6 +13,10 @@ public final class NodeProgress implements LongOperations.Listener, AutoCloseabl
     public static final String HELP =
             "It shows its progress on standard error, and waits for as long as there is some. It gives up on a node after --timeout without any (default: 60 s).";
 
+    /** As {@link #HELP}, for a backup. */
+    public static final String BACKUP_HELP =
+            "It shows its progress on standard error. It gives up on a node that is silent for --timeout (default: 60 s), or shows no progress for an hour.";
+
     private final Endpoints endpoints;
     private final ProgressLine line;
     private final Map<Integer, String> texts = new TreeMap<>();

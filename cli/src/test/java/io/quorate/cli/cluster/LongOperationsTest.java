@@ -92,6 +92,8 @@ class LongOperationsTest {
                                 .digestInterval(Duration.ZERO)
                                 .admin(app.adminPort(1)));
         Application.add(replica, 1);
+        // Loads the client's classes, which would use up a short timeout.
+        app.done(1, "cluster members");
     }
 
     @AfterEach
@@ -113,24 +115,35 @@ class LongOperationsTest {
 
         Cli run = run(command, 4);
 
-        assertThat(run.lines()).as(run.err()).hasSize(1);
+        assertThat(run.exit()).as(run.out() + run.err()).isZero();
+        assertThat(run.lines()).hasSize(1);
         assertThat(run.out()).contains("\"position\":").doesNotContain("error", "no progress");
         assertThat(run.err())
                 .containsPattern("node 1 .*(writes its snapshot|hashes its state): \\d+ B");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"snapshot", "digest", "backup"})
+    @ValueSource(strings = {"snapshot", "digest"})
     void aCommandThatHangsNamesTheNodeAndTheStep(String command) {
-        Cli run = run(command, 2);
+        Cli run = run(command, 5);
 
         assertThat(run.exit()).isNotZero();
         assertThat(run.out())
                 .containsPattern(
                         "node 1 has made no progress with its "
                                 + command
-                                + " for 2 s: it .*(writes its snapshot|hashes its state)");
-        // The node gives up a backup whose caller has gone.
+                                + " for 5 s: it .*(writes its snapshot|hashes its state)");
+    }
+
+    @Test
+    void theNodeGivesUpABackupWhoseCallerHasGone() throws InterruptedException {
+        Thread caller = new Thread(() -> run("backup", 60));
+        caller.start();
+        TestNodes.await(() -> state.saves.get() == 1);
+
+        caller.interrupt();
+        caller.join();
+
         TestNodes.await(
                 () ->
                         replica.admin().progress().stream()

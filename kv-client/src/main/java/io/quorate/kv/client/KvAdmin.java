@@ -465,8 +465,9 @@ public final class KvAdmin implements AutoCloseable {
 
     /**
      * Streams a node's complete state to a receiver. The data is complete only when this method
-     * returns. A node may need a long time to start sending; the client waits as in {@link
-     * #snapshotAt}.
+     * returns. A node may need a long time to start sending; the client waits while the node
+     * answers, unless the backup shows no progress for {@link
+     * io.quorate.api.GroupAdmin#STANDSTILL_TIMEOUT}.
      *
      * @param local true for the state that the node currently has; false for a state that includes
      *     every write acknowledged before this call

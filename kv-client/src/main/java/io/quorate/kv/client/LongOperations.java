@@ -45,7 +45,8 @@ public final class LongOperations {
     /**
      * How a caller waits. Internal.
      *
-     * @param standstill how long an operation may show no progress
+     * @param standstill how long the node may be silent, and a snapshot or a digest may show no
+     *     progress
      * @hidden
      */
     public record Patience(Duration standstill, Listener listener) {}
@@ -90,16 +91,17 @@ public final class LongOperations {
         return calls.callNode(endpoint, KvMethod.STATUS, StatusRequest.getDefaultInstance());
     }
 
-    /** The status, once the node computes no digest. */
-    public StatusReply statusAfterDigests() {
+    /** The status, once the digest that the node computes now is over. Another may have begun. */
+    public StatusReply statusAfterDigest() {
         ProgressWatch watch = watch(calls.connection(endpoint), ProgressWatch.DIGEST);
         try {
             StatusReply status = status();
-            for (;
-                    !ProgressWatch.running(status, ProgressWatch.DIGEST).isEmpty();
-                    status = status()) {
+            long before = 0;
+            while (hashedBytes(status) >= before) {
+                before = hashedBytes(status);
                 Thread.sleep(ProgressWatch.PAUSE.toMillis());
                 watch.check();
+                status = status();
             }
             return status;
         } catch (KvFailure failure) {
@@ -107,6 +109,14 @@ public final class LongOperations {
         } catch (InterruptedException e) {
             throw interrupted();
         }
+    }
+
+    /** What the running digest has hashed; -1 if there is none. */
+    private static long hashedBytes(StatusReply status) {
+        return ProgressWatch.running(status, ProgressWatch.DIGEST).stream()
+                .mapToLong(RunningOperation::getBytes)
+                .findFirst()
+                .orElse(-1);
     }
 
     /** As {@link KvAdmin#backup}. */
@@ -134,6 +144,14 @@ public final class LongOperations {
         KvConnection node = calls.connection(endpoint);
         ProgressWatch watch = watch(node, kind);
         CompletableFuture<A> reply = node.call(method, request, ENDLESS_NANOS);
+        try {
+            return await(reply, watch);
+        } finally {
+            reply.cancel(false);
+        }
+    }
+
+    private static <A> A await(CompletableFuture<A> reply, ProgressWatch watch) {
         while (true) {
             try {
                 return reply.get(ProgressWatch.PAUSE.toNanos(), TimeUnit.NANOSECONDS);

@@ -1,5 +1,6 @@
 package io.quorate.kv.client;
 
+import io.quorate.api.GroupAdmin;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
@@ -10,6 +11,7 @@ import io.quorate.kv.v1.StatusRequest;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +29,8 @@ final class ProgressWatch {
     /** How long the caller waits before each {@link #check}. */
     static final Duration PAUSE = Duration.ofMillis(200);
 
-    /** Work that has begun is not given up for a shorter silence, unless it stands still. */
-    private static final Duration SILENCE_MIN = Duration.ofSeconds(10);
+    /** Once the node has answered, a request for its status waits at least this long. */
+    private static final Duration POLL_TIMEOUT_MIN = Duration.ofSeconds(10);
 
     private final KvConnection node;
     private final String kind;
@@ -39,7 +41,10 @@ final class ProgressWatch {
     private boolean isReceiving;
     private List<RunningOperation> seen = List.of();
     private Duration still = Duration.ZERO;
-    private String name = "the node";
+    private Duration silent = Duration.ZERO;
+
+    /** The node that has answered first. A relay may lead to another one later. */
+    private OptionalInt watched = OptionalInt.empty();
 
     /** Why the newest request for the status has failed; empty if it has not. */
     private String problem = "";
@@ -66,6 +71,7 @@ final class ProgressWatch {
         hasAnswered = true;
         isReceiving = true;
         still = Duration.ZERO;
+        silent = Duration.ZERO;
         // Its answer may be late behind the parts.
         asked = null;
     }
@@ -77,39 +83,59 @@ final class ProgressWatch {
      */
     void check() {
         still = still.plus(PAUSE);
+        silent = silent.plus(PAUSE);
         if (asked != null && asked.isDone()) {
             read(asked);
             asked = null;
         }
         if (asked == null) {
-            Duration wait = hasAnswered ? Collections.max(List.of(timeout, SILENCE_MIN)) : timeout;
+            Duration wait =
+                    hasAnswered ? Collections.max(List.of(timeout, POLL_TIMEOUT_MIN)) : timeout;
             asked = node.call(KvMethod.STATUS, StatusRequest.getDefaultInstance(), wait.toNanos());
         }
-        if (hasAnswered && still.compareTo(patience.standstill()) > 0) {
-            throw KvFailure.answer(KvErrorCode.TIMEOUT, whyGivenUp(), false);
+        if (hasAnswered && silent.compareTo(patience.standstill()) > 0) {
+            throw KvFailure.answer(KvErrorCode.TIMEOUT, whySilent(), false);
         }
+        if (hasAnswered && still.compareTo(standstill()) > 0) {
+            throw KvFailure.answer(KvErrorCode.TIMEOUT, whyStill(), false);
+        }
+    }
+
+    /** A backup has steps that work without showing it, and must not fail for a short timeout. */
+    private Duration standstill() {
+        return kind.equals(BACKUP)
+                ? Collections.max(List.of(patience.standstill(), GroupAdmin.STANDSTILL_TIMEOUT))
+                : patience.standstill();
     }
 
     private void read(CompletableFuture<StatusReply> answer) {
         try {
-            StatusReply status = answer.join();
-            name = "node " + status.getNode();
-            onRunning(running(status, kind));
-            if (!seen.isEmpty() && !isReceiving) {
-                patience.listener().onProgress(status.getNode(), seen.get(0));
-            }
+            onStatus(answer.join());
         } catch (CompletionException e) {
             KvFailure failure = KvFailure.of(e);
             if (KvClientException.of(failure).isDenied()) {
                 onRunning(List.of());
-            } else if (!failure.isAnswer()
-                    || (!hasAnswered
-                            && failure.detail().getCode().equals(KvErrorCode.UNAVAILABLE))) {
+            } else if (!hasAnswered
+                    && (!failure.isAnswer()
+                            || failure.detail().getCode().equals(KvErrorCode.UNAVAILABLE))) {
                 throw failure;
             } else {
                 hasAnswered = true;
                 problem = failure.detail().getMessage();
             }
+        }
+    }
+
+    private void onStatus(StatusReply status) {
+        watched = OptionalInt.of(watched.orElse(status.getNode()));
+        if (status.getNode() != watched.getAsInt()) {
+            silent = Duration.ZERO;
+            problem = "its calls now lead to node " + status.getNode();
+            return;
+        }
+        onRunning(running(status, kind));
+        if (!seen.isEmpty() && !isReceiving) {
+            patience.listener().onProgress(status.getNode(), seen.get(0));
         }
     }
 
@@ -119,12 +145,27 @@ final class ProgressWatch {
             still = Duration.ZERO;
         }
         hasAnswered = true;
+        silent = Duration.ZERO;
         seen = now;
         problem = "";
     }
 
-    private String whyGivenUp() {
-        String time = patience.standstill().toSeconds() + " s";
+    private String name() {
+        return watched.isPresent() ? "node " + watched.getAsInt() : "the node";
+    }
+
+    private String whySilent() {
+        return "%s has given no status during its %s for %d s%s"
+                .formatted(
+                        name(),
+                        kind,
+                        patience.standstill().toSeconds(),
+                        problem.isEmpty() ? "" : ": " + problem);
+    }
+
+    private String whyStill() {
+        String name = name();
+        String time = standstill().toSeconds() + " s";
         if (!problem.isEmpty()) {
             return "%s has shown no progress with its %s for %s: %s"
                     .formatted(name, kind, time, problem);
