@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -204,6 +205,12 @@ public interface ReplicaRuntime {
          * @param failed is called if the node must stop: it has lost its data, or its disk fails
          */
         void guard(Supplier<Membership> members, Consumer<ConsensusError> failed);
+
+        /**
+         * Lets the gate ask whether the node has failed. Its peers then call no step of a {@link
+         * TransportChange} safe.
+         */
+        default void watchFailure(BooleanSupplier hasFailed) {}
 
         /** As {@link Replica#found}. */
         void found();

@@ -91,7 +91,8 @@ class DualTransportKitTest {
                                     context.listenAddress(),
                                     context.peers(),
                                     context.limits(),
-                                    Settings.of(main, step == 1 ? TransportRig.PATIENT : tls)));
+                                    Settings.of(main, step == 1 ? TransportRig.PATIENT : tls),
+                                    context.names()));
         }
 
         private Map<String, String> tls(Handshake self) {

@@ -44,13 +44,17 @@ final class NodeCluster implements AutoCloseable {
         this.folder = folder;
         this.transport = transport;
         this.options = options;
-        String host = transport.equals("inmemory") ? UUID.randomUUID().toString() : "127.0.0.1";
-        this.all =
-                Member.voters(
-                        UnusedPorts.find(count).stream()
-                                .map(port -> host + ":" + port)
-                                .toArray(String[]::new));
+        this.all = Member.voters(addresses(count, transport).toArray(String[]::new));
         all.forEach(member -> start(member.id().value()));
+    }
+
+    /** On a network, each node also has a free port {@code count} above its own. */
+    private static List<String> addresses(int count, String transport) throws IOException {
+        if (!transport.equals("inmemory")) {
+            return AdjacentPorts.addresses(count);
+        }
+        String host = UUID.randomUUID().toString();
+        return UnusedPorts.find(count).stream().map(port -> host + ":" + port).toList();
     }
 
     static <T> T join(CompletionStage<T> stage) {

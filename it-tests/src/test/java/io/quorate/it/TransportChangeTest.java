@@ -5,22 +5,36 @@ import static io.quorate.it.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.ClusterId;
 import io.quorate.api.Concern;
+import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.Handshake;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.Providers;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
+import io.quorate.api.Settings;
+import io.quorate.api.Transport;
 import io.quorate.api.TransportChange;
 import io.quorate.api.TransportChangeStatus;
+import io.quorate.api.TransportContext;
+import io.quorate.api.TransportLimits;
+import io.quorate.api.TransportProvider;
+import io.quorate.runtime.dual.DualTransportProvider;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.io.IOException;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,21 +132,76 @@ class TransportChangeTest {
     }
 
     @Test
+    void aReplicaThatHasFailedIsUnknown() throws IOException {
+        TransportChange change = new TransportChange(1, "inmemory", Map.of("seed", "2"), 30_000);
+        try (ReplicaGroup group =
+                new ReplicaGroup(
+                        folder, "raft", "inmemory", builder -> builder.transportChange(change))) {
+            group.start(1, 2, 3);
+            await(() -> isSafe(2, group.replica(1).transportChange()));
+
+            group.replica(3).engine().stopFor(new ConsensusError.Invalid("stopped on purpose"));
+            await(
+                    () ->
+                            group.replica(1)
+                                    .transportChange()
+                                    .orElseThrow()
+                                    .steps()
+                                    .containsValue(OptionalInt.empty()));
+            assertThat(group.replica(1).transportChange().orElseThrow().safeStep()).isEmpty();
+        }
+    }
+
+    @Test
+    void theSecondPortUsesTheGivenNameService() throws Exception {
+        CompletableFuture<String> asked = new CompletableFuture<>();
+        TransportProvider main = Providers.transports().named("inmemory");
+        TransportContext context =
+                new TransportContext(
+                        new Handshake(
+                                new ClusterId("names"),
+                                NodeId.of(1),
+                                UUID.randomUUID(),
+                                "raft",
+                                1,
+                                TransportLimits.DEFAULT.payloadBytesMax()),
+                        AdjacentPorts.addresses(1).get(0),
+                        List.of(
+                                Member.voter(
+                                        NodeId.of(2),
+                                        AdjacentPorts.addresses(1)
+                                                .get(0)
+                                                .replace("127.0.0.1", "localhost"))),
+                        TransportLimits.DEFAULT,
+                        Settings.of(main, Map.of()),
+                        host -> {
+                            asked.complete(host);
+                            throw new UnknownHostException(host);
+                        });
+        try (Transport dual =
+                new DualTransportProvider(main, new TransportChange(1, "thrift", Map.of(), 1))
+                        .create(context)) {
+            dual.start();
+            assertThat(asked.get(1, TimeUnit.MINUTES)).isEqualTo("localhost");
+        }
+    }
+
+    @Tag("slow")
+    @Test
     void aNodeWithManyGroupsTakesEachStepForAllOfThem() throws IOException {
         try (NodeCluster nodes =
                 new NodeCluster(
                         folder,
                         3,
-                        "inmemory",
+                        "thrift",
                         builder ->
-                                step % 3 == 0
-                                        ? builder
-                                        : builder.transportChange(
-                                                new TransportChange(
-                                                        step,
-                                                        "inmemory",
-                                                        Map.of("seed", "2"),
-                                                        30_000)))) {
+                                switch (step) {
+                                    case 0 -> builder;
+                                    case 3 -> builder.transport("grpc");
+                                    default ->
+                                            builder.transportChange(
+                                                    new TransportChange(step, "grpc", Map.of(), 3));
+                                })) {
             nodes.add(1, "raft", 1, 2, 3);
             nodes.add(2, "paxos", 1, 2, 3);
             for (step = 1; step <= 3; step++) {

@@ -93,7 +93,7 @@ final class ChangeReport {
                 own.target(),
                 steps,
                 obstacle.isEmpty() ? OptionalInt.of(next) : OptionalInt.empty(),
-                new Concern("transport-change", problem, remedy, ""));
+                new Concern("transport-change", problem, remedy + undoWarning(), ""));
     }
 
     private Optional<String> otherChange() {
@@ -130,7 +130,7 @@ final class ChangeReport {
         }
         boolean isAlone = silent.size() > 1 && silent.size() == steps.size() - 1;
         return Optional.of(
-                "wait for %s to answer; if all nodes run, then %s may have skipped a step or have wrong settings: go back to the previous config there"
+                "wait for %s to answer; if all nodes run, then %s may have wrong settings, or be two steps from the others: correct the settings there, or restart with a step that is at most one away from the others"
                         .formatted(name(silent), name(isAlone ? List.of(self) : silent)));
     }
 
@@ -145,13 +145,36 @@ final class ChangeReport {
     /** Prefers a link of this node, whose problem it knows. */
     private Optional<String> missedLink() {
         return Stream.concat(Stream.of(self), notes.keySet().stream())
-                .flatMap(from -> missedBy(from).stream().map(to -> describeLink(from, to)))
+                .flatMap(
+                        from ->
+                                missedBy(from, lowest + 1).stream()
+                                        .map(to -> describeLink(from, to)))
                 .findFirst();
     }
 
-    private List<NodeId> missedBy(NodeId node) {
+    /** Undoing a step relies on the same port as taking it. A node that is down is left out. */
+    private String undoWarning() {
+        int highest = steps.values().stream().flatMapToInt(OptionalInt::stream).max().orElseThrow();
+        List<NodeId> silent = with(OptionalInt.empty());
+        for (NodeId from : notes.keySet()) {
+            for (NodeId to : missedBy(from, highest)) {
+                if (highest - lowest <= 1 && steps.containsKey(to) && !silent.contains(to)) {
+                    return "; undoing step %d is not safe: node %s misses node %s at its %s port"
+                            .formatted(highest, from, to, portOf(highest));
+                }
+            }
+        }
+        return "";
+    }
+
+    /** The peers that a node does not reach at the port which a step leaves as it is. */
+    private List<NodeId> missedBy(NodeId node, int step) {
         ChangeNote note = Objects.requireNonNull(notes.get(node));
-        return lowest == 1 ? note.missedAtSecond() : note.missedAtMain();
+        return step == 2 ? note.missedAtSecond() : note.missedAtMain();
+    }
+
+    private static String portOf(int step) {
+        return step == 2 ? "second" : "main";
     }
 
     private String describeLink(NodeId from, NodeId to) {
@@ -161,10 +184,7 @@ final class ChangeReport {
                         .flatMap(PeerLink::problem);
         return "wait until node %s reaches node %s at its %s port; if that lasts, check the firewall, and the new transport's settings at both%s"
                 .formatted(
-                        from,
-                        to,
-                        lowest == 1 ? "second" : "main",
-                        problem.map(text -> ": " + text).orElse(""));
+                        from, to, portOf(lowest + 1), problem.map(text -> ": " + text).orElse(""));
     }
 
     private String describeSteps() {

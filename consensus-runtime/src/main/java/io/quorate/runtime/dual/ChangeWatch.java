@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -45,6 +46,7 @@ public final class ChangeWatch {
 
     private final DualTransport transport;
     private final Supplier<List<PeerLink>> peers;
+    private final BooleanSupplier hasFailed;
     private final Lanes lanes;
     private final Port main;
     private final Port second;
@@ -62,11 +64,17 @@ public final class ChangeWatch {
      * Creates a watch that sends nothing yet.
      *
      * @param peers the links to the nodes that count; one of another history is not connected
+     * @param hasFailed a node that has failed sends no notes, so that its peers do not count on it
      * @param lanes the watch ends when they close
      */
-    public ChangeWatch(DualTransport transport, Supplier<List<PeerLink>> peers, Lanes lanes) {
+    public ChangeWatch(
+            DualTransport transport,
+            Supplier<List<PeerLink>> peers,
+            BooleanSupplier hasFailed,
+            Lanes lanes) {
         this.transport = transport;
         this.peers = peers;
+        this.hasFailed = hasFailed;
         this.lanes = lanes;
         this.main = new Port(transport.main);
         this.second = new Port(transport.second);
@@ -86,18 +94,10 @@ public final class ChangeWatch {
 
     private void tick() {
         ChangeReport now = report();
-        for (PeerLink peer : peers.get()) {
-            Envelope note =
-                    new Envelope(
-                            transport.handshake.cluster(),
-                            ReservedGroups.TRANSPORT_CHANGE,
-                            0,
-                            transport.handshake.node(),
-                            peer.peer(),
-                            0,
-                            now.own().encode());
-            transport.main.send(Channel.MESSAGES, note);
-            transport.second.send(Channel.MESSAGES, note);
+        if (!hasFailed.getAsBoolean()) {
+            List<NodeId> all = peers.get().stream().map(PeerLink::peer).toList();
+            main.send(now.own(), all);
+            second.send(now.own(), all);
         }
         String message = now.status().concern().message();
         if (!message.equals(logged)) {
@@ -181,6 +181,24 @@ public final class ChangeWatch {
             ofPort.listen(
                     ReservedGroups.TRANSPORT_CHANGE,
                     EnvelopeListener.prompt((channel, envelope) -> onNote(envelope)));
+        }
+
+        /** Leaves out the links that are not connected, which would count the note as dropped. */
+        void send(ChangeNote note, List<NodeId> to) {
+            for (PeerLink link : ofPort.links()) {
+                if (link.connected() && to.contains(link.peer())) {
+                    ofPort.send(
+                            Channel.MESSAGES,
+                            new Envelope(
+                                    transport.handshake.cluster(),
+                                    ReservedGroups.TRANSPORT_CHANGE,
+                                    0,
+                                    transport.handshake.node(),
+                                    link.peer(),
+                                    0,
+                                    note.encode()));
+                }
+            }
         }
 
         private void onNote(Envelope envelope) {

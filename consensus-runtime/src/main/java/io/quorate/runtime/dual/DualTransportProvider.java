@@ -140,7 +140,8 @@ public final class DualTransportProvider implements TransportProvider {
                         addresses.of(context.listenAddress()),
                         addresses.of(context.peers()),
                         context.limits(),
-                        secondSettings);
+                        secondSettings,
+                        context.names());
         return OpenParts.open(
                 parts ->
                         new DualTransport(

@@ -46,7 +46,7 @@ final class MergedListener {
 
             @Override
             public void onPeerDown(NodeId peer) {
-                reportIfDown(peer);
+                reportIfDown(peer, transport);
             }
 
             @Override
@@ -75,11 +75,14 @@ final class MergedListener {
         }
     }
 
-    /** If the other link still seems connected, its transport reports the outage later. */
-    private void reportIfDown(NodeId peer) {
+    /**
+     * The transport that has carried the peer's envelopes is believed at once, as if it were alone:
+     * the other may notice later, or never report. If the peer lives, its next envelope shows that.
+     */
+    private void reportIfDown(NodeId peer, Transport reporter) {
         routes.follow();
         Route route = routes.find(peer).orElse(null);
-        if (route != null && !route.isConnected()) {
+        if (route != null && (route.wasLastHeardOver(reporter) || !route.isConnected())) {
             Long lost = route.connects();
             if (!lost.equals(reported.put(peer, lost))) {
                 listener.onPeerDown(peer);

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which of two transports carries the envelopes for one peer. Thread-safe.
  *
- * <p>Invariant: the route leaves a link only when that is not connected. So envelopes overtake each
- * other only where a single transport would have lost some.
+ * <p>Invariant: the route leaves a link only when that is not connected. So envelopes keep their
+ * order while a connection lasts. Those that wait at a link which is still connecting may arrive
+ * after later ones, as {@link Transport} allows: to wait for that link could take a whole timeout.
  */
 final class Route {
 
@@ -30,6 +31,9 @@ final class Route {
 
     private long usedConnection;
     private long connects;
+
+    /** The number of the newest look at the links that the route has followed. */
+    private long followedLook;
 
     Route(Transport main, Transport second) {
         this.main = main;
@@ -58,6 +62,14 @@ final class Route {
         heardOver = over;
     }
 
+    boolean wasLastHeardOver(Transport transport) {
+        return heardOver.equals(transport);
+    }
+
+    synchronized boolean isOlderThan(long look) {
+        return followedLook < look;
+    }
+
     void onDropped() {
         dropped.increment();
     }
@@ -65,18 +77,30 @@ final class Route {
     /**
      * Follows the status of the two links, and returns them as one.
      *
+     * @param look numbers the looks at the links as they begin. One that a later look has overtaken
+     *     changes nothing, or it could hide a loss that the later one has seen
      * @param atSecond null if the peer has no second address
      */
-    synchronized PeerLink follow(PeerLink atMain, @Nullable PeerLink atSecond) {
-        chosen = choose(atMain.connected(), atSecond != null && atSecond.connected());
-        PeerLink used = atSecond == null || chosen.equals(main) ? atMain : atSecond;
+    synchronized PeerLink follow(long look, PeerLink atMain, @Nullable PeerLink atSecond) {
+        if (isOlderThan(look)) {
+            followedLook = look;
+            chosen = choose(atMain.connected(), atSecond != null && atSecond.connected());
+            use(chosenOf(atMain, atSecond));
+        }
+        return merge(chosenOf(atMain, atSecond), atMain, atSecond);
+    }
+
+    private PeerLink chosenOf(PeerLink atMain, @Nullable PeerLink atSecond) {
+        return atSecond == null || chosen.equals(main) ? atMain : atSecond;
+    }
+
+    private void use(PeerLink used) {
         isConnected = used.connected();
         if (isConnected && (!chosen.equals(usedTransport) || used.connects() > usedConnection)) {
             usedTransport = chosen;
             usedConnection = used.connects();
             connects++;
         }
-        return merge(used, atMain, atSecond);
     }
 
     /** Without a connection, the one that is likely to come is the one that the peer has opened. */

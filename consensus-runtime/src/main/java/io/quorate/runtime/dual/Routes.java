@@ -6,8 +6,10 @@ import io.quorate.api.Transport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +25,7 @@ final class Routes {
     private final Transport main;
     private final Transport second;
     private final Map<NodeId, Route> routes = new ConcurrentHashMap<>();
+    private final AtomicLong looks = new AtomicLong();
     private volatile long followedNanos;
 
     Routes(Transport main, Transport second) {
@@ -54,14 +57,20 @@ final class Routes {
     /** Looks at the links, and returns one for each peer. */
     List<PeerLink> follow() {
         followedNanos = System.nanoTime();
+        long look = looks.incrementAndGet();
         List<PeerLink> atMain = main.links();
         Map<NodeId, PeerLink> atSecond = linksByPeer(second);
-        routes.keySet().retainAll(atMain.stream().map(PeerLink::peer).collect(Collectors.toSet()));
+        Set<NodeId> peers = atMain.stream().map(PeerLink::peer).collect(Collectors.toSet());
+        routes.entrySet()
+                .removeIf(
+                        each ->
+                                !peers.contains(each.getKey())
+                                        && each.getValue().isOlderThan(look));
         return atMain.stream()
                 .map(
                         link ->
                                 routes.computeIfAbsent(link.peer(), peer -> new Route(main, second))
-                                        .follow(link, atSecond.get(link.peer())))
+                                        .follow(look, link, atSecond.get(link.peer())))
                 .toList();
     }
 }

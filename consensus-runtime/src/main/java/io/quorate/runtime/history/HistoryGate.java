@@ -30,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -90,6 +91,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     private final QueuedOnce polling;
     private volatile Supplier<Membership> membership;
     private volatile Consumer<ConsensusError> onFailure = error -> LOG.error("{}", error.message());
+    private volatile BooleanSupplier hasFailed = () -> false;
     private volatile boolean isRunning;
     private volatile long startNanos;
     private final CompletableFuture<Optional<ConsensusError>> firstAnswers =
@@ -116,7 +118,9 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         this.membership = list::initial;
         this.change =
                 transport instanceof DualTransport dual
-                        ? Optional.of(new ChangeWatch(dual, this::links, lanes))
+                        ? Optional.of(
+                                new ChangeWatch(
+                                        dual, this::links, () -> hasFailed.getAsBoolean(), lanes))
                         : Optional.empty();
     }
 
@@ -163,6 +167,11 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     public void guard(Supplier<Membership> members, Consumer<ConsensusError> failed) {
         membership = members;
         onFailure = failed;
+    }
+
+    @Override
+    public void watchFailure(BooleanSupplier failed) {
+        hasFailed = failed;
     }
 
     @Override

@@ -105,6 +105,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                         this::fail);
         this.repair = new SharedRepair(node, open::get, this::fail);
         gate.guard(gate::initialMembers, this::fail);
+        gate.watchFailure(() -> failure != null);
     }
 
     /**

@@ -180,6 +180,7 @@ final class ReplicaStart {
         start(group, store.unusedHistory().filter(any -> mayRejoin));
         notice.close();
         serveJoinPoints(group, gate, parts);
+        gate.watchFailure(() -> hasFailed(group));
         if (mayRejoin && store.isEmpty() && storage.snapshots(0).current().isEmpty()) {
             connectWithoutData(group, gate, store);
         } else {
@@ -236,6 +237,11 @@ final class ReplicaStart {
                                         "stop it, replace it, and then start it with an empty folder",
                                         "quorate cluster replace " + status.node()))
                 .toList();
+    }
+
+    private static boolean hasFailed(Group group) {
+        return group.engine().status().failure().isPresent()
+                || group.sessions().flatMap(sessions -> sessions.failure()).isPresent();
     }
 
     /** Starts the gate, and waits for the peers' first answers. */

@@ -36,6 +36,8 @@ class ChangeWatchTest {
     private final List<Runnable> senders = new ArrayList<>();
     private final List<NodeId> ofOtherHistory = new ArrayList<>();
 
+    private boolean hasFailed;
+
     private ChangeWatch start(int step) {
         DualTransport dual =
                 new DualTransport(
@@ -55,6 +57,7 @@ class ChangeWatchTest {
                                                                 ? link.refused("other")
                                                                 : link)
                                         .toList(),
+                        () -> hasFailed,
                         lanes);
         watch.start();
         lanes.runAll();
@@ -87,7 +90,7 @@ class ChangeWatchTest {
     private void assertUnsafe(ChangeWatch watch, String... texts) {
         TransportChangeStatus status = after(3, watch);
         assertThat(status.safeStep()).isEmpty();
-        assertThat(status.concern().message()).contains(texts).doesNotContain("safe");
+        assertThat(status.concern().message()).contains(texts).doesNotContain("is safe");
     }
 
     @Test
@@ -106,7 +109,7 @@ class ChangeWatchTest {
 
         second.disconnect(THREE);
         assertThat(after(1, watch).safeStep()).isEmpty();
-        assertUnsafe(watch, "node 3 unknown", "then node 3 may have skipped a step");
+        assertUnsafe(watch, "node 3 unknown", "then node 3 may have wrong settings");
     }
 
     @Test
@@ -175,6 +178,42 @@ class ChangeWatchTest {
     }
 
     @Test
+    void undoingStep1NeedsTheOldLinks() {
+        ChangeWatch watch = start(1);
+        runs(TWO, note(1), main, second);
+        assertThat(after(1, watch).concern().message()).doesNotContain("undoing");
+
+        runs(THREE, new ChangeNote(1, TARGET, 100, List.of(TWO), List.of()), main, second);
+        TransportChangeStatus status = after(1, watch);
+        assertThat(status.safeStep()).hasValue(2);
+        assertThat(status.concern().message())
+                .endsWith("undoing step 1 is not safe: node 3 misses node 2 at its main port");
+    }
+
+    @Test
+    void undoingStep2NeedsTheSecondPorts() {
+        ChangeWatch watch = start(2);
+        runs(TWO, note(2), main);
+        runs(THREE, note(2), main, second);
+        assertThat(after(1, watch).concern().message())
+                .endsWith("undoing step 2 is not safe: node 1 misses node 2 at its second port");
+    }
+
+    @Test
+    void notesGoOnlyOverConnectedLinksAndEndWithAFailure() {
+        ChangeWatch watch = start(1);
+        runs(TWO, note(1), main);
+        after(1, watch);
+        assertThat(main.sent).isNotEmpty();
+        assertThat(main.refused + second.refused).isZero();
+
+        hasFailed = true;
+        main.sent.clear();
+        after(1, watch);
+        assertThat(main.sent).isEmpty();
+    }
+
+    @Test
     void differentChangesAreNamed() {
         ChangeWatch watch = start(1);
         runs(TWO, note(1), main, second);
@@ -195,7 +234,11 @@ class ChangeWatchTest {
 
     @Test
     void aNodeThatReachesNobodySuspectsItself() {
-        assertUnsafe(start(2), "nodes 2 and 3 unknown", "then node 1 may have skipped a step");
+        assertUnsafe(
+                start(2),
+                "nodes 2 and 3 unknown",
+                "then node 1 may have wrong settings, or be two steps",
+                "at most one away from the others");
     }
 
     @Test

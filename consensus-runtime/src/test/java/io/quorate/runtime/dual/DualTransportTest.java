@@ -124,13 +124,13 @@ class DualTransportTest {
     }
 
     @Test
-    void aPeerIsDownOnlyWhenBothLinksAreAndOnceForEachOutage() {
+    void theIdleLinkDoesNotMakeAPeerDownAndEachOutageIsReportedOnce() {
         main.connect(PEER);
         second.connect(PEER);
-        lose(main);
-        assertThat(calls).isEmpty();
         lose(second);
-        main.listener(0).onPeerDown(PEER);
+        assertThat(calls).isEmpty();
+        lose(main);
+        second.listener(0).onPeerDown(PEER);
         assertThat(calls).containsExactly("down");
         assertThat(link().problem())
                 .contains("peer:7002 refuses; at its second port: peer:7102 refuses");
@@ -147,6 +147,31 @@ class DualTransportTest {
         second.listener(0).onEnvelope(Channel.MESSAGES, IN);
         lose(second);
         assertThat(calls).containsExactly("down", "MESSAGES", "down");
+    }
+
+    @Test
+    void theLinkThatCarriedAPeerDoesNotWaitForTheIdleOne() {
+        main.connect(PEER);
+        second.connect(PEER);
+        assertThat(link().connected()).isTrue();
+        second.listener(0).onEnvelope(Channel.MESSAGES, IN);
+        lose(second);
+        assertThat(calls).containsExactly("MESSAGES", "down");
+        lose(main);
+        assertThat(calls).containsExactly("MESSAGES", "down");
+    }
+
+    @Test
+    void aLookThatWasOvertakenHidesNoLoss() {
+        Routes routes = new Routes(main, second);
+        second.connect(PEER);
+        second.afterLook =
+                () -> {
+                    second.disconnect(PEER);
+                    routes.follow();
+                };
+        routes.follow();
+        assertThat(routes.find(PEER).orElseThrow().isConnected()).isFalse();
     }
 
     private void lose(FakePort port) {

@@ -22,11 +22,15 @@ final class FakePort implements Transport {
 
     final List<Envelope> sent = new ArrayList<>();
     List<Member> peers = List.of();
+    int refused;
     boolean isFull;
     int carriedBytesMax = 1_000;
     long roundTripNanos;
     TlsStatus tls = TlsStatus.NONE;
     Runnable onClose = () -> {};
+
+    /** Runs once, between a look at the links and its return. */
+    Runnable afterLook = () -> {};
 
     private final Map<Integer, EnvelopeListener> listeners = new HashMap<>();
     private final Set<NodeId> connected = new HashSet<>();
@@ -65,7 +69,11 @@ final class FakePort implements Transport {
 
     @Override
     public boolean send(Channel channel, Envelope envelope) {
-        return connected.contains(envelope.to()) && !isFull && sent.add(envelope);
+        if (connected.contains(envelope.to()) && !isFull) {
+            return sent.add(envelope);
+        }
+        refused++;
+        return false;
     }
 
     @Override
@@ -85,7 +93,11 @@ final class FakePort implements Transport {
 
     @Override
     public List<PeerLink> links() {
-        return peers.stream().map(this::link).toList();
+        List<PeerLink> links = peers.stream().map(this::link).toList();
+        Runnable once = afterLook;
+        afterLook = () -> {};
+        once.run();
+        return links;
     }
 
     private PeerLink link(Member peer) {
