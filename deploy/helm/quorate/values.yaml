@@ -51,8 +51,10 @@ transportChange:
   step: 0
   # The new transport. If empty, the present one.
   to: ""
-  # A Secret as in tls.secret. If empty, the new transport has no TLS.
+  # A Secret as in tls.secret, for the new transport's TLS.
   tlsSecret: ""
+  # True turns off the TLS that tls.secret gives the present transport.
+  insecure: false
 
 users:
   # A Secret with the users file in the key users, an admin's token in admin.token and, for the

@@ -3,7 +3,7 @@
 # CLUSTER, NODES, REMOVED, PROTECTION, PORTS and CONFIG are what the values ask for. During 'check',
 # /etc/quorate still describes the release as it runs. Each line of NODES has a pod, its node's
 # number and role, and its addresses for peers and clients. PORTS has the step of a transportChange,
-# and the transports at the main port and at the second one.
+# and the transports at the main port and at the second one, each with the Secret of its TLS.
 set -eu
 
 quorate=/opt/quorate/bin/quorate
@@ -59,6 +59,20 @@ check_config() {
     "$quorate" config check /tmp/quorate.toml || fail "the new config has mistakes: correct settings"
 }
 
+# The ConfigMap has the step of the last upgrade, which may not have reached all pods yet.
+check_undo() {
+    status=$("$quorate" status --json) || true
+    case $status in
+    *"\"step\":$(($1 + 1))"*)
+        fail "a node is still at step $(($1 + 1)): wait for the rollout, and upgrade again"
+        ;;
+    *"undoing step $1 is not safe"*)
+        "$quorate" status || true
+        fail "undoing step $1 is not safe: mend what the status names, or accept an outage with --no-hooks"
+        ;;
+    esac
+}
+
 # A restarted pod must share a port with those that still run, and that port must work.
 check_transport() {
     read -r step main second <<END
@@ -68,11 +82,19 @@ END
     read -r old_step old_main old_second <<END
 $(cat /etc/quorate/ports 2>/dev/null || { [ "$step" = 2 ] && echo "0 unknown" || echo "0 $main"; })
 END
+    # Outside a change, a Secret may get another name.
+    if [ "$old_step to $step" = "0 to 0" ]; then
+        main=${main%%:*} old_main=${old_main%%:*}
+    fi
     [ "$main" = "$old_main" ] || [ "${second:-none}" = "$old_second" ] ||
         fail "nodes with $main could not talk to those that run with $old_main: take the steps of" \
             "transportChange in order, or accept an outage with --no-hooks"
     case "$old_step to $step" in
     "1 to 2") ;;
+    "1 to 0" | "2 to 1")
+        check_undo "$old_step"
+        return
+        ;;
     "2 to 0")
         step=3
         ! is_in tls.clients "$PROTECTION" || is_in tls.clients "$(cat /etc/quorate/protection)" ||

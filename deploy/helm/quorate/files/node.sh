@@ -21,6 +21,14 @@ for folder in "$volume"/node-*; do
             "delete the claim data-$POD, and then this pod. If not, correct removedNodes."
 done
 
+# The ConfigMap changes at once, but a pod keeps its Secrets until it is replaced. So a container
+# that restarts during a change of the transport stays at the step of its pod.
+if [ -n "${POD_PORTS:-}" ] && [ "$POD_PORTS" != "$(cat /etc/quorate/ports 2>/dev/null)" ]; then
+    members=$(sed -n '/^\[\[cluster\.members]]/,$p' "$config")
+    config=/tmp/quorate.toml
+    printf '%s\n' "$POD_SETTINGS" "$members" >"$config"
+fi
+
 # The marker is written once the cluster has run, and outlives its volumes and its release.
 is_founded() {
     [ "$(cat /etc/quorate/founded 2>/dev/null)" = "$(cat /etc/quorate/cluster)" ]

@@ -22,8 +22,8 @@
 {{/* The step of a change, and what the nodes speak at their main port and at their second one. */}}
 {{- define "quorate.peerPorts" -}}
 {{- $change := .Values.transportChange -}}
-{{- $old := print (include "quorate.transport" .) (.Values.tls.secret | empty | ternary "" "+tls") -}}
-{{- $new := print (include "quorate.newTransport" .) ($change.tlsSecret | empty | ternary "" "+tls") -}}
+{{- $old := print (include "quorate.transport" .) (.Values.tls.secret | empty | ternary "" (print "+tls:" .Values.tls.secret)) -}}
+{{- $new := print (include "quorate.newTransport" .) ($change.tlsSecret | empty | ternary "" (print "+tls:" $change.tlsSecret)) -}}
 {{- index (list (print "0 " $old) (print "1 " $old " " $new) (print "2 " $new " " $new)) (int $change.step) -}}
 {{- end -}}
 

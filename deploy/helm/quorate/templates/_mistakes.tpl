@@ -17,10 +17,16 @@
 {{- with $v.transportChange -}}
   {{- if eq (int .step) 3 -}}
     {{- fail "step 3 has no transportChange: remove it, and put its values into settings.consensus.transport and tls.secret" -}}
-  {{- else if and (not .step) (or .to .tlsSecret) -}}
+  {{- else if and (not .step) (or .to .tlsSecret .insecure) -}}
     {{- fail "transportChange has no effect at step 0: set transportChange.step, or remove its other values" -}}
   {{- else if and (eq (int .step) 1) (eq (include "quorate.newTransport" $) (include "quorate.transport" $)) (eq .tlsSecret $v.tls.secret) -}}
     {{- fail "transportChange would change nothing: keep settings.consensus.transport and tls.secret as they were until step 3" -}}
+  {{- else if and .tlsSecret .insecure -}}
+    {{- fail "the new transport has TLS or not: set transportChange.tlsSecret or transportChange.insecure, not both" -}}
+  {{- else if and .step $v.tls.secret (not .tlsSecret) (not .insecure) -}}
+    {{- fail (printf "transportChange would turn TLS off: to keep it, set transportChange.tlsSecret to %s; to turn it off, set transportChange.insecure to true" $v.tls.secret) -}}
+  {{- else if and .step (include "quorate.clientTls" $) (ne .tlsSecret $v.tls.secret) -}}
+    {{- fail "clients get their TLS from tls.secret, which step 3 would take from them. For another authority, renew the certificates within that Secret instead. Otherwise, first upgrade with tls.clients set to false, no users.secret, and --no-hooks" -}}
   {{- end -}}
 {{- end -}}
 {{- range $v.service.extraPorts -}}

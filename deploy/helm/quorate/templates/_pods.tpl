@@ -65,6 +65,10 @@ env:
       fieldRef: {fieldPath: metadata.name}
   - name: QUORATE_DIR
     value: /etc/quorate
+  - name: POD_PORTS
+    value: {{ include "quorate.peerPorts" . | quote }}
+  - name: POD_SETTINGS
+    value: {{ include "quorate.settings" . | replace "$" "$$" | quote }}
   {{- if not .Values.zones }}
   - name: QUORATE_SERVER_ZONE
     valueFrom:

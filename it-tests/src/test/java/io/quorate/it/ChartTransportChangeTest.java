@@ -20,7 +20,7 @@ class ChartTransportChangeTest {
             #!/bin/sh
             case "$*" in
             "cluster members"*) echo "1 voter peer client" ;;
-            "status --json") echo "{\\"safeStep\\":$SAFE}"; exit 1 ;;
+            "status --json") echo "$STATUS"; exit 1 ;;
             esac
             """;
 
@@ -43,10 +43,32 @@ class ChartTransportChangeTest {
         "2 b b, 0 a,   3,    '',          in order",
         "2 b b, 1 a b, null, '',          ''",
         "0 b,   2 b b, null, '',          ''",
+        "0 a:x,     0 a:y,     null, '',  ''",
+        "0 a:x,     2 a:y a:y, null, '',  in order",
+        "1 a:x a:y, 0 a:y,     2,    '',  in order",
         "'',    0 a,   null, '',          ''",
         "'',    2 b b, null, '',          in order"
     })
     void checksTheStep(String running, String wanted, String safe, String protection, String error)
+            throws Exception {
+        check(running, wanted, "{\"safeStep\":" + safe + "}", protection, error);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1 a b, 0 a,   {\"step\":1},               ''",
+        "1 a b, 0 a,   {\"step\":2},               still at step 2",
+        "2 b b, 1 a b, {\"step\":2},               ''",
+        "2 b b, 1 a b, {\"step\":3},               still at step 3",
+        "1 a b, 0 a,   undoing step 1 is not safe, mend what the status names",
+        "2 b b, 1 a b, undoing step 1 is not safe, ''"
+    })
+    void checksAnUndo(String running, String wanted, String status, String error) throws Exception {
+        check(running, wanted, status, "", error);
+    }
+
+    private void check(
+            String running, String wanted, String status, String protection, String error)
             throws Exception {
         if (!running.isEmpty()) {
             Files.writeString(directory.resolve("ports"), running);
@@ -55,7 +77,7 @@ class ChartTransportChangeTest {
                 ChartScaleDownTest.check(
                         directory,
                         COMMAND,
-                        Map.of("PORTS", wanted, "SAFE", safe, "PROTECTION", protection));
+                        Map.of("PORTS", wanted, "STATUS", status, "PROTECTION", protection));
 
         assertThat(new String(job.getErrorStream().readAllBytes(), UTF_8)).contains(error);
         assertThat(job.waitFor()).isEqualTo(error.isEmpty() ? 0 : 1);

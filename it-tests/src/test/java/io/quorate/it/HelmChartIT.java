@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,6 +61,10 @@ class HelmChartIT {
                     transportChange.step=3|step 3 has no transportChange
                     transportChange.to=thrift|no effect at step 0
                     transportChange.step=1|would change nothing
+                    tls.secret=a,transportChange.step=1,transportChange.to=thrift|would turn TLS off
+                    transportChange.step=1,transportChange.tlsSecret=a,transportChange.insecure=true|not both
+                    tls.secret=a,transportChange.step=1,transportChange.insecure=true|tls.clients set to false
+                    tls.secret=a,transportChange.step=1,transportChange.tlsSecret=b|within that Secret
                     settings.cluster.founding=majority|cluster.founding, which the chart decides
                     settings.consensus.storage_type=memory|storage_type, which the chart decides
                     """)
@@ -72,7 +77,8 @@ class HelmChartIT {
             strings = {
                 "replicas=3",
                 "transportChange.step=1,transportChange.tlsSecret=tls",
-                "tls.secret=tls,transportChange.step=2,transportChange.to=thrift",
+                "tls.secret=tls,transportChange.step=2,transportChange.to=thrift,transportChange.tlsSecret=tls",
+                "tls.secret=tls,tls.clients=false,transportChange.step=2,transportChange.insecure=true",
                 "replicas=7,tls.secret=tls,tls.clients=false,protocols.thrift=true",
                 "settings.consensus.transport=thrift,settings.kv.digest_interval=2000000,zones={a,b,c}",
                 SECURE + ",backup.claim=backups," + RECIPIENT,
@@ -85,6 +91,47 @@ class HelmChartIT {
                         directory.resolve("quorate.toml"), configMap.text("data", "quorate.toml"));
         Config config = new ConfigReader().read(file, Map.of(), List.of());
         assertThat(config.mistakes()).isEmpty();
+    }
+
+    @Test
+    void aContainerThatRestartsStaysAtTheStepOfItsPod() throws Exception {
+        String old = "tls.secret=old,tls.clients=false";
+        ChartRelease before = ChartRelease.render("shop", old);
+        ChartRelease during =
+                ChartRelease.render(
+                        "shop", old + ",transportChange.step=1,transportChange.tlsSecret=new");
+        YamlNode live = during.object("ConfigMap", "-config").at("data");
+        assertThat(live.text("ports")).isEqualTo("1 grpc+tls:old grpc+tls:new");
+        for (String file : live.keys()) {
+            Files.writeString(directory.resolve(file), live.text(file));
+        }
+
+        for (ChartRelease ofPod : List.of(before, during)) {
+            assertThat(servedConfig(ofPod, live.text("node.sh")))
+                    .isEqualToIgnoringWhitespace(
+                            ofPod.object("ConfigMap", "-config").text("data", "quorate.toml"));
+        }
+    }
+
+    /** Runs the script of a node's container, and returns the config that it would serve. */
+    private String servedConfig(ChartRelease ofPod, String script) throws Exception {
+        String here =
+                script.replace(QUORATE, "show")
+                        .replace("exec ", "")
+                        .replace("/tmp/", "own-")
+                        .replace("/etc/quorate", ".")
+                        .replace("/var/lib/quorate", "data");
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                                "sh", "-c", "show() { cat \"$3\"; }\n" + here, "node.sh", "serve")
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true);
+        for (YamlNode variable :
+                ofPod.nodeTemplate().list("spec", "containers").get(0).list("env")) {
+            builder.environment().put(variable.text("name"), variable.text("value"));
+        }
+        builder.environment().put("POD", "shop-0");
+        return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
     @Test
