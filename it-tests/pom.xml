@@ -99,6 +99,16 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>kv-grpc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>kv-thrift</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>kv-client</artifactId>
       <scope>test</scope>
     </dependency>
