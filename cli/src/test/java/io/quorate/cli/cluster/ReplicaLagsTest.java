@@ -15,10 +15,10 @@ class ReplicaLagsTest {
     @Test
     void aReplicaCountsOnceItHasWhatWasDecidedAtTheFirstLook() {
         ReplicaLags lags = new ReplicaLags();
-        lags.look(SHOP, 100, Map.of(1, 0L, 2, 1L, 3, 50L));
+        lags.look(SHOP, 100, Map.of(1, 0L, 2, 1L, 3, 50L), Set.of());
         assertThat(lags.behindIn("shop")).containsOnly(2, 3, 4);
 
-        lags.look(SHOP, 90_000, Map.of(1, 0L, 2, 5_000L, 3, 89_901L));
+        lags.look(SHOP, 90_000, Map.of(1, 0L, 2, 5_000L, 3, 89_901L), Set.of());
         assertThat(lags.behindIn("shop")).containsOnly(3, 4);
     }
 }
