@@ -71,7 +71,13 @@ public final class SimulatedNode {
      */
     public SimulatedNode(SimHost host, Path folder, Function<KvStore, VersionedStore> versioning)
             throws IOException {
-        NodeConfig config = SimulatedServer.config(host, folder, 0);
+        this(host, SimulatedServer.config(host, folder, 0), versioning);
+    }
+
+    public SimulatedNode(
+            SimHost host, NodeConfig config, Function<KvStore, VersionedStore> versioning)
+            throws IOException {
+        Path folder = config.dataDirectory();
         this.scheduler = new HostScheduler(host, () -> 0);
         // The real disk's free space must not reach the world.
         DiskMonitor disk =

@@ -143,7 +143,7 @@ public final class NodeBoot {
                         scale.settings,
                         transports,
                         scale.engine,
-                        SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(2)),
+                        SubmitLimits.DEFAULT.withTimeout(scale.engine.proposalTimeout()),
                         scale.node,
                         true,
                         removedGroups);

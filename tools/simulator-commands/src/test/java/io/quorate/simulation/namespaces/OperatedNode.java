@@ -3,12 +3,14 @@ package io.quorate.simulation.namespaces;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineLimits;
 import io.quorate.api.StateMachine;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.server.namespace.SimulatedNode;
 import io.quorate.simulation.groups.NodeBoot;
+import io.quorate.simulation.server.SimulatedServer;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimServer;
 import java.io.IOException;
@@ -37,7 +39,12 @@ final class OperatedNode implements SimServer.Instance, SimulatedNode.Log {
             throws IOException {
         this.world = world;
         this.host = host;
-        this.server = new SimulatedNode(host, folder, versioning);
+        this.server =
+                new SimulatedNode(
+                        host,
+                        SimulatedServer.config(
+                                host, folder, 0, EngineLimits.DEFAULT.proposalTimeout()),
+                        versioning);
     }
 
     @Override

@@ -156,7 +156,13 @@ public final class SimulatedServer implements KvNode {
 
     /** A config without ports and credentials, whose stores are in memory. */
     public static NodeConfig config(SimHost host, Path folder, long digestInterval) {
-        EngineLimits limits = new EngineLimits(1 << 12, 256, 1 << 20, 256, TIMEOUT);
+        return config(host, folder, digestInterval, TIMEOUT);
+    }
+
+    /** The same, with another timeout for its proposals. */
+    public static NodeConfig config(
+            SimHost host, Path folder, long digestInterval, Duration timeout) {
+        EngineLimits limits = new EngineLimits(1 << 12, 256, 1 << 20, 256, timeout);
         return new NodeConfig(
                 DeploymentMode.REPLICATED,
                 CLUSTER,
