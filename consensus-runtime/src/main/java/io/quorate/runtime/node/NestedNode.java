@@ -43,6 +43,11 @@ public final class NestedNode implements AutoCloseable {
     /** A request to a group's leader is given up after this many silence timeouts. */
     private static final int REQUEST_TIMEOUTS = 5;
 
+    /**
+     * A join needs two decisions, between other nodes' requests, and begins anew if it is given up.
+     */
+    private static final int JOIN_TIMEOUTS = 20;
+
     private final GroupNode node;
     private final SharedParts parts;
 
@@ -327,7 +332,7 @@ public final class NestedNode implements AutoCloseable {
 
     /** Makes this node a learner of a group, and stores its empty replica. */
     public CompletionStage<?> join(Confirmed group) {
-        return limited(node.requestJoin(group.group, group.members().members()));
+        return limited(node.requestJoin(group.group, group.members().members()), JOIN_TIMEOUTS);
     }
 
     /**
@@ -350,7 +355,11 @@ public final class NestedNode implements AutoCloseable {
     }
 
     private <T> CompletableFuture<T> limited(CompletableFuture<T> request) {
-        long nanos = REQUEST_TIMEOUTS * parts.timeoutNanos();
+        return limited(request, REQUEST_TIMEOUTS);
+    }
+
+    private <T> CompletableFuture<T> limited(CompletableFuture<T> request, int timeouts) {
+        long nanos = timeouts * parts.timeoutNanos();
         parts.control()
                 .loopAfter(
                         nanos,

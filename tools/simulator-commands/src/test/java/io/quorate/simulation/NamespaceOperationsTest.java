@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -71,6 +72,14 @@ class NamespaceOperationsTest {
                                         LastingCondition.FOLLOWER_FAR,
                                         true),
                                 seed));
+    }
+
+    /** The join takes longer than other requests may, and was undone each time. */
+    @Test
+    void aNodeJoinsOverASlowLink() throws IOException {
+        check(
+                new Plan("raft", NamespaceOperation.MOVE, LastingCondition.FOLLOWER_BEHIND, false),
+                158_777_470_378L);
     }
 
     private static String engine(long seed) {
