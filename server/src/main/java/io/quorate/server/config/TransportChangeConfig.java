@@ -104,12 +104,13 @@ public final class TransportChangeConfig {
             Map<String, String> values, TransportProvider old, List<Member> members) {
         Optional<TransportChange> change = of(values);
         if (change.isEmpty() && step(values) > 0) {
+            String given = values.getOrDefault(TO, "");
             return List.of(
                     new SettingProblem(
                             TO,
-                            "must name the new transport, not '%s'; on the class path: %s"
+                            "must name the new transport%s; on the class path: %s"
                                     .formatted(
-                                            values.get(TO),
+                                            given.isEmpty() ? "" : ", not '" + given + "'",
                                             String.join(", ", Providers.transports().names()))));
         }
         return change.map(
