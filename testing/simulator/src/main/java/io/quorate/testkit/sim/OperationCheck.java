@@ -31,6 +31,7 @@ final class OperationCheck {
     private static final long SECOND = 1_000 * MILLI;
     private static final long LASTING_NANOS = 3_600 * SECOND;
 
+    private static final long FAR_NANOS = 800 * MILLI;
     private static final long LIGHT_INTERVAL_NANOS = 25 * MILLI;
     private static final long HEAVY_INTERVAL_NANOS = SECOND / 3_000;
 
@@ -117,9 +118,12 @@ final class OperationCheck {
         String what = "the server's operation with " + condition;
         SimNode afflicted = begin(condition);
         group.begin(afflicted.id());
+        // The far node may lead the simulator's own group, in which a server records each step.
+        long stepNanos =
+                load.stepNanos() + (condition == LastingCondition.FOLLOWER_FAR ? FAR_NANOS : 0);
         load.await(
                 what + " does not end",
-                Duration.ofNanos(25 * SECOND + 60 * load.stepNanos()),
+                Duration.ofNanos(25 * SECOND + 60 * stepNanos),
                 () -> cluster.pendingGoal().isEmpty());
         requireShortPause(what, afflicted == leader);
     }
@@ -269,7 +273,7 @@ final class OperationCheck {
             case LEADER_DISK_HUNG, FOLLOWER_DISK_HUNG -> afflicted.slowDownDisk(LASTING_NANOS);
             case LEADER_DISK_FULL, FOLLOWER_DISK_FULL ->
                     afflicted.disk().failAtRandom(new DiskFaults(0, 0, 0, 1));
-            case FOLLOWER_FAR -> links.lengthen(afflicted.index(), 800 * MILLI);
+            case FOLLOWER_FAR -> links.lengthen(afflicted.index(), FAR_NANOS);
             case FOLLOWER_DOWN -> cluster.nodes().forEach(other -> cluster.cut(afflicted, other));
             case FOLLOWER_BEHIND -> {
                 links.throttle(afflicted.index(), BEHIND_BYTES_PER_SECOND);
