@@ -59,12 +59,12 @@ final class TrafficShaper {
     /** Waits until bytes that were read at {@code readNanos} may be passed on. */
     synchronized void awaitDue(int bytes, long readNanos) throws InterruptedException {
         while (true) {
-            long millis = (readNanos + delayNanos - System.nanoTime()) / 1_000_000;
+            long nanos = readNanos + delayNanos - System.nanoTime();
             boolean isHeld = cut || bytes > packetBytesMax;
-            if (!isHeld && millis <= 0) {
+            if (!isHeld && nanos <= 0) {
                 return;
             }
-            wait(isHeld ? 0 : millis);
+            wait(isHeld ? 0 : 1 + nanos / 1_000_000);
         }
     }
 
