@@ -114,7 +114,9 @@ public interface GroupAdmin {
      * The snapshot, the digest and the requested backups on which this replica works at present.
      * For scheduled backups, see {@link #backupStatus}.
      */
-    List<OperationProgress> progress();
+    default List<OperationProgress> progress() {
+        return List.of();
+    }
 
     /** Empty unless the replica has {@linkplain ReplicaBuilder#backups scheduled backups}. */
     Optional<BackupStatus> backupStatus();
