@@ -10,6 +10,7 @@ module io.quorate.admin.protocol {
     requires static transitive org.jspecify;
 
     exports io.quorate.admin.v1;
+    exports io.quorate.group.v1;
     exports io.quorate.kv.health;
     exports io.quorate.kv.v1;
     exports io.quorate.admin.wire to

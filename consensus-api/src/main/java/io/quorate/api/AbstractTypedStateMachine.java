@@ -1,6 +1,6 @@
 package io.quorate.api;
 
-import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,15 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateMachine {
 
-    private static final Bytes RETURNED = Bytes.wrap(new byte[] {0});
-    private static final Bytes THROWN = Bytes.wrap(new byte[] {1});
-
-    private static final Bytes RETURNED_NULL = Bytes.wrap(new byte[] {2});
-    private static final Bytes NOT_ENCODED = Bytes.wrap(new byte[] {3});
-
     private final Codec<C> commands;
     private final Codec<R> results;
     private final ThrownExceptions thrown = new ThrownExceptions();
+    private final DeclaredQueries queries = new DeclaredQueries();
     private volatile @Nullable GroupContext context;
 
     AbstractTypedStateMachine(Codec<C> commands, Codec<R> results) {
@@ -35,6 +30,38 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
      */
     protected int versionRequiredBy(C command) {
         return 0;
+    }
+
+    /**
+     * Declares a query, which remote callers and {@link TypedReplica#query} can then ask for. Call
+     * it in the constructor.
+     *
+     * @param handler reads the state, by the rules of {@link Replica#read}, and changes nothing. A
+     *     remote caller gets what it throws as a {@link CommandFailedException}
+     * @throws IllegalArgumentException if a query with this name is declared already
+     */
+    protected final <A extends @Nullable Object, V> void declareQuery(
+            NamedQuery<A, V> query, Codec.Conversion<A, V> handler) {
+        queries.add(query, handler);
+    }
+
+    /**
+     * Runs the handler of a declared query. Call it within {@link Replica#read}.
+     *
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if it is not declared
+     */
+    public final <A extends @Nullable Object, V> V answerQuery(NamedQuery<A, V> query, A argument) {
+        return queries.answer(query, argument);
+    }
+
+    /**
+     * Decodes the argument of a declared query, and returns what runs it within a read. That throws
+     * nothing. Internal.
+     *
+     * @hidden
+     */
+    public final Supplier<EncodedResult> bindQuery(String name, Bytes argument) {
+        return queries.bind(name, argument);
     }
 
     @Override
@@ -104,22 +131,8 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
      * @throws CommandFailedException if {@code execute} threw an exception
      * @throws IllegalStateException if the command was applied, but the codec failed on its result
      */
-    // The result is null only if execute() has returned null.
-    @SuppressWarnings("NullAway")
     public final R decodeResult(Bytes result) {
-        Bytes body = result.slice(1, result.size());
-        if (result.startsWith(RETURNED)) {
-            return results.decode(body);
-        }
-        if (result.startsWith(RETURNED_NULL)) {
-            return null;
-        }
-        if (result.startsWith(NOT_ENCODED)) {
-            throw new IllegalStateException(
-                    "the command was applied, but its result cannot be encoded: " + body.toUtf8());
-        }
-        String[] typeAndMessage = body.toUtf8().split(" ", 2);
-        throw new CommandFailedException(typeAndMessage[0], typeAndMessage[1]);
+        return EncodedResult.parse(result).decode(results);
     }
 
     final C decodeCommand(Decision decision) {
@@ -145,17 +158,11 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
     /** The result of a command that has thrown. */
     final Bytes rejection(Decision decision, Throwable cause) {
         thrown.onCommand(decision, cause);
-        String type = cause.getClass().getName();
-        return THROWN.concat(Bytes.utf8(type + " " + Objects.toString(cause.getMessage(), type)));
+        return EncodedResult.thrown(cause).stored();
     }
 
     /** The result of a command that has returned. */
     final Bytes encodeResult(@Nullable R result) {
-        try {
-            return result == null ? RETURNED_NULL : RETURNED.concat(results.encode(result));
-        } catch (Throwable e) {
-            ApplicationCode.rethrowIfError(e);
-            return NOT_ENCODED.concat(Bytes.utf8(e.toString()));
-        }
+        return EncodedResult.of(result, results).stored();
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.api;
 
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the commands or results of a {@link TypedStateMachine} to bytes and back. Any thread may
@@ -11,7 +12,7 @@ import java.nio.charset.StandardCharsets;
  * Codec<Long> decimal = Codec.text(Long::valueOf);
  * }</pre>
  */
-public interface Codec<T> {
+public interface Codec<T extends @Nullable Object> {
 
     /** Strings, as UTF-8. */
     Codec<String> STRING = text(text -> text);
@@ -31,7 +32,7 @@ public interface Codec<T> {
 
     /** A function that may throw a checked exception, as those of Protobuf and Jackson do. */
     @FunctionalInterface
-    interface Conversion<A, B> {
+    interface Conversion<A extends @Nullable Object, B> {
         B apply(A value) throws Exception;
     }
 

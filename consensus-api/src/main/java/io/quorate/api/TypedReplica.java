@@ -98,6 +98,12 @@ public final class TypedReplica<C, R> implements AutoCloseable {
         return replica.read(query);
     }
 
+    /** Runs a query that the state machine has declared, as a linearizable {@link #read}. */
+    public <A extends @Nullable Object, V> CompletionStage<V> query(
+            NamedQuery<A, V> query, A argument) {
+        return replica.read(() -> state.answerQuery(query, argument));
+    }
+
     /** The replica, for its status and its engine. */
     public Replica replica() {
         return replica;

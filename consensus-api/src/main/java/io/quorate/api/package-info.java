@@ -12,7 +12,8 @@
  *       {@link TransactionalStateMachine} and a {@link TransactionalStore} for one on disk. {@link
  *       StateMachine} and {@link DurableStateMachine} work on plain {@link Bytes}. {@link
  *       VersionedStateMachine} adds the time and timers of a {@link GroupContext}, and {@link
- *       CanonicalState} a form in which replicas can be compared.
+ *       CanonicalState} a form in which replicas can be compared. Remote callers ask for a {@link
+ *       NamedQuery}; on plain bytes, their commands need a {@link CommandCheck}.
  *   <li>Snapshots: {@link StateSnapshot}, or as files a {@link FileSnapshot} or a {@link
  *       Checkpoint}. {@link SavedCounter} says how far a counter skips after a restore. With {@link
  *       BackgroundSave}, commands go on while a state in memory is saved.

@@ -2,7 +2,8 @@
  * Sessions and the group's time, which make a retried command take effect once. {@link
  * io.quorate.api.Replica} and the key-value server share them.
  *
- * <p>Begin at {@link SessionTable}, which also has the timeouts of sessions.
+ * <p>Begin at {@link SessionTable}, which also has the timeouts of sessions. {@link CallerFailure}
+ * is what a remote caller hears of an attempt that has failed.
  */
 @NullMarked
 package io.quorate.api.session;

@@ -1,0 +1,67 @@
+package io.quorate.api;
+
+import io.quorate.api.support.FutureFailure;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link NamedQuery}s of a typed state machine, with their handlers. Thread-safe. */
+final class DeclaredQueries {
+
+    private record Declared<A extends @Nullable Object, V>(
+            NamedQuery<A, V> query, Codec.Conversion<A, V> handler) {
+
+        Supplier<EncodedResult> bind(Bytes encoded) {
+            A argument = query.arguments().decode(encoded);
+            return () -> {
+                try {
+                    return EncodedResult.of(handler.apply(argument), query.results());
+                } catch (Throwable e) {
+                    return EncodedResult.thrown(FutureFailure.of(e));
+                }
+            };
+        }
+    }
+
+    private final Map<String, Declared<?, ?>> byName = new ConcurrentHashMap<>();
+
+    <A extends @Nullable Object, V> void add(
+            NamedQuery<A, V> query, Codec.Conversion<A, V> handler) {
+        if (byName.putIfAbsent(query.name(), new Declared<>(query, handler)) != null) {
+            throw new IllegalArgumentException("the query '" + query + "' is declared twice");
+        }
+    }
+
+    // The cast is safe: the handler was added with this very query.
+    @SuppressWarnings("unchecked")
+    <A extends @Nullable Object, V> V answer(NamedQuery<A, V> query, A argument) {
+        Declared<?, ?> found = find(query.name());
+        if (!found.query.equals(query)) {
+            throw new ConsensusError.Invalid(
+                            "the state machine has declared another query as '" + query + "'")
+                    .asException();
+        }
+        try {
+            return ((Declared<A, V>) found).handler.apply(argument);
+        } catch (Exception e) {
+            throw ApplicationCode.unchecked(e);
+        }
+    }
+
+    Supplier<EncodedResult> bind(String name, Bytes argument) {
+        return find(name).bind(argument);
+    }
+
+    private Declared<?, ?> find(String name) {
+        Declared<?, ?> found = byName.get(name);
+        if (found == null) {
+            throw new ConsensusError.Invalid(
+                            "the state machine declares the queries %s, and not '%s'"
+                                    .formatted(new TreeSet<>(byName.keySet()), name))
+                    .asException();
+        }
+        return found;
+    }
+}

@@ -1,0 +1,101 @@
+package io.quorate.api;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a typed state machine has answered to a command or a query. Internal.
+ *
+ * @param body what {@link Kind} says
+ * @hidden
+ */
+public record EncodedResult(Kind kind, Bytes body) {
+
+    /**
+     * The first byte of a stored result. Internal.
+     *
+     * @hidden
+     */
+    public enum Kind {
+        /** The body is what the codec has written. */
+        VALUE(0),
+        /** The body is the name of the exception's class, a space, and its message. */
+        THROWN(1),
+        NULL(2),
+        /** The body says why there is no value. */
+        LOST(3);
+
+        private final byte code;
+
+        Kind(int code) {
+            this.code = (byte) code;
+        }
+    }
+
+    public static final EncodedResult NULL = new EncodedResult(Kind.NULL, Bytes.EMPTY);
+
+    public static EncodedResult value(Bytes encoded) {
+        return new EncodedResult(Kind.VALUE, encoded);
+    }
+
+    public static EncodedResult thrown(String type, String message) {
+        return new EncodedResult(Kind.THROWN, Bytes.utf8(type + " " + message));
+    }
+
+    static EncodedResult thrown(Throwable cause) {
+        String type = cause.getClass().getName();
+        return thrown(type, Objects.toString(cause.getMessage(), type));
+    }
+
+    public static EncodedResult lost(String reason) {
+        return new EncodedResult(Kind.LOST, Bytes.utf8(reason));
+    }
+
+    /** Encodes a result. Only an {@link Error} of the codec is thrown. */
+    static <R> EncodedResult of(@Nullable R result, Codec<R> codec) {
+        try {
+            return result == null ? NULL : value(Objects.requireNonNull(codec.encode(result)));
+        } catch (Throwable e) {
+            ApplicationCode.rethrowIfError(e);
+            return lost(e.toString());
+        }
+    }
+
+    /** Reads what a typed state machine's {@code apply} has returned. */
+    public static EncodedResult parse(Bytes stored) {
+        Kind kind =
+                switch (stored.get(0)) {
+                    case 0 -> Kind.VALUE;
+                    case 2 -> Kind.NULL;
+                    case 3 -> Kind.LOST;
+                    default -> Kind.THROWN;
+                };
+        return new EncodedResult(kind, stored.slice(1, stored.size()));
+    }
+
+    /** The form that {@link #parse} reads. */
+    public Bytes stored() {
+        return Bytes.wrap(new byte[] {kind.code}).concat(body);
+    }
+
+    /** The exception of a result of the kind {@link Kind#THROWN}. */
+    public CommandFailedException exception() {
+        String[] typeAndMessage = body.toUtf8().split(" ", 2);
+        return new CommandFailedException(typeAndMessage[0], typeAndMessage[1]);
+    }
+
+    /** As {@link AbstractTypedStateMachine#decodeResult}. */
+    // The result is null only if the state machine has returned null.
+    @SuppressWarnings("NullAway")
+    public <R> R decode(Codec<R> codec) {
+        return switch (kind) {
+            case VALUE -> codec.decode(body);
+            case NULL -> null;
+            case THROWN -> throw exception();
+            case LOST ->
+                    throw new IllegalStateException(
+                            "the command was applied, but its result cannot be encoded: "
+                                    + body.toUtf8());
+        };
+    }
+}

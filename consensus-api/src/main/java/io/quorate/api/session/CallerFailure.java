@@ -1,0 +1,119 @@
+package io.quorate.api.session;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.support.FutureFailure;
+
+/**
+ * Why one attempt of a remote caller has failed. Internal.
+ *
+ * @hidden
+ */
+public final class CallerFailure extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /**
+     * What the caller can do next. The name is the code on the wire. Internal.
+     *
+     * @hidden
+     */
+    public enum Code {
+        UNAVAILABLE,
+        TIMEOUT,
+        OVERLOADED,
+        OUT_OF_ORDER,
+        VERSION_LACKING,
+        INVALID,
+        TOO_LARGE,
+        UNAUTHENTICATED,
+        PERMISSION_DENIED,
+        INTERNAL,
+        SESSION_EXPIRED,
+        PLACE_GONE
+    }
+
+    private final Code code;
+    private final transient ConsensusError error;
+    private final boolean isOutcomeUnknown;
+
+    public CallerFailure(
+            Code code, String message, ConsensusError error, boolean isOutcomeUnknown) {
+        super(message, null, false, false);
+        this.code = code;
+        this.error = error;
+        this.isOutcomeUnknown = isOutcomeUnknown;
+    }
+
+    /** An attempt that has no effect, and never will. */
+    public static CallerFailure refused(Code code, String message) {
+        return new CallerFailure(code, message, new ConsensusError.Invalid(message), false);
+    }
+
+    /** An attempt that may have taken effect, or still may. */
+    public static CallerFailure unknown(Code code, String message) {
+        return new CallerFailure(code, message, new ConsensusError.LeadershipLost(message), true);
+    }
+
+    /** The failure for an error of {@code submit} or {@code read}. */
+    public static CallerFailure of(ConsensusError error) {
+        return of(error, error.message());
+    }
+
+    private static CallerFailure of(ConsensusError error, String message) {
+        return new CallerFailure(
+                codeOf(error),
+                message,
+                error,
+                error instanceof ConsensusError.Timeout
+                        || error instanceof ConsensusError.LeadershipLost);
+    }
+
+    /** The failure behind that of a stage. */
+    public static CallerFailure of(Throwable failure) {
+        Throwable cause = FutureFailure.of(failure);
+        if (cause instanceof CallerFailure known) {
+            return known;
+        }
+        if (cause instanceof ConsensusException known) {
+            Throwable reason = known.getCause();
+            return reason == null
+                    ? of(known.error())
+                    : of(known.error(), known.error().message() + ": " + reason.getMessage());
+        }
+        return unknown(Code.INTERNAL, cause.toString());
+    }
+
+    private static Code codeOf(ConsensusError error) {
+        if (error instanceof ConsensusError.Timeout) {
+            return Code.TIMEOUT;
+        }
+        if (error instanceof ConsensusError.Overloaded) {
+            return Code.OVERLOADED;
+        }
+        if (error instanceof ConsensusError.VersionLacking) {
+            return Code.VERSION_LACKING;
+        }
+        if (error instanceof ConsensusError.TooLarge) {
+            return Code.TOO_LARGE;
+        }
+        return error instanceof ConsensusError.Invalid
+                        || error instanceof ConsensusError.Unsupported
+                ? Code.INVALID
+                : Code.UNAVAILABLE;
+    }
+
+    public Code code() {
+        return code;
+    }
+
+    /** The closest error of {@code submit}. */
+    public ConsensusError error() {
+        return error;
+    }
+
+    /** Whether this attempt may have taken effect. It says nothing of earlier attempts. */
+    public boolean isOutcomeUnknown() {
+        return isOutcomeUnknown;
+    }
+}
