@@ -47,6 +47,8 @@
     <module>consensus-raft</module>
     <module>consensus-paxos</module>
     <module>admin-protocol</module>
+    <module>client-calls</module>
+    <module>consensus-client</module>
     <module>kv-protocol</module>
     <module>kv-client</module>
     <module>testing/simulator</module>
@@ -205,6 +207,16 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>consensus-admin</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>consensus-client</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>client-calls</artifactId>
         <version>${revision}</version>
       </dependency>
       <dependency>

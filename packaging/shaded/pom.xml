@@ -13,7 +13,7 @@
 
   <artifactId>quorate-shaded</artifactId>
   <name>Quorate with relocated libraries</name>
-  <description>The API, both engines, both network transports, the admin port and backups in one jar, with relocated copies of gRPC, Netty, Protobuf and Thrift.</description>
+  <description>The API, both engines, both network transports, the admin port, the remote client and backups in one jar, with relocated copies of gRPC, Netty, Protobuf and Thrift.</description>
 
   <properties>
     <test.forks>1</test.forks>
@@ -44,6 +44,11 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>consensus-admin</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>consensus-client</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

@@ -15,6 +15,7 @@ module io.quorate.admin.protocol {
     exports io.quorate.kv.v1;
     exports io.quorate.admin.wire to
             io.quorate.admin,
+            io.quorate.client,
             io.quorate.kv.grpc,
             io.quorate.kv.protocol;
 

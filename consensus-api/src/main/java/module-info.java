@@ -12,6 +12,7 @@ module io.quorate.api {
     exports io.quorate.api.library to
             io.quorate.admin,
             io.quorate.backup.s3store,
+            io.quorate.client,
             io.quorate.kv.grpc,
             io.quorate.kv.thrift,
             io.quorate.micrometer,

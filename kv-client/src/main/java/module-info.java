@@ -2,6 +2,7 @@
 module io.quorate.kv.client {
     requires transitive io.quorate.kv;
     requires transitive io.quorate.kv.protocol;
+    requires io.quorate.calls;
     requires static transitive org.jspecify;
 
     exports io.quorate.kv.client;

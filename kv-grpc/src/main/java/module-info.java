@@ -2,6 +2,7 @@
 module io.quorate.kv.grpc {
     requires transitive io.quorate.kv.client;
     requires transitive io.quorate.kv.protocol;
+    requires io.quorate.client;
     requires transitive io.grpc;
     requires io.grpc.netty;
     requires io.grpc.protobuf;

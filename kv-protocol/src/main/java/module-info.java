@@ -6,6 +6,7 @@ module io.quorate.kv.protocol {
     requires transitive io.quorate.api;
     requires transitive io.quorate.kv;
     requires transitive com.google.protobuf;
+    requires io.quorate.calls;
     requires static transitive org.jspecify;
 
     exports io.quorate.kv.protocol;

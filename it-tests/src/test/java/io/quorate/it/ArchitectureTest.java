@@ -69,6 +69,8 @@ class ArchitectureTest {
                         "io.quorate.transport..",
                         "io.quorate.admin..",
                         "io.quorate.backup..",
+                        "io.quorate.calls",
+                        "io.quorate.client..",
                         "io.quorate.micrometer..",
                         "io.quorate.spring.."),
                 matching(".*CompletableFuture#(orTimeout|completeOnTimeout|delayedExecutor)"));
@@ -161,6 +163,7 @@ class ArchitectureTest {
                         "io.quorate.kv.v1..",
                         "io.quorate.admin.v1..",
                         "io.quorate.admin.wire",
+                        "io.quorate.calls",
                         "io.quorate.kv.program",
                         "io.quorate.kv",
                         "io.quorate.api.."));
@@ -179,6 +182,7 @@ class ArchitectureTest {
                 in("io.quorate.kv.client.."),
                 oursOutside(
                         "io.quorate.kv.client..",
+                        "io.quorate.calls",
                         "io.quorate.kv.protocol..",
                         "io.quorate.kv.v1..",
                         "io.quorate.kv.program",
@@ -201,6 +205,21 @@ class ArchitectureTest {
         forbid(
                 etcd.and(outside("io.quorate.kv.etcd", "io.quorate.kv.etcd.json")),
                 in("io.quorate.kv.grpc"));
+    }
+
+    @Test
+    void remoteClientKnowsNoEngineAndNoStorage() {
+        forbid(
+                in("io.quorate.calls"),
+                outside("io.quorate.calls", "io.quorate.api..", "java..", "org.jspecify.."));
+        forbid(
+                in("io.quorate.client.."),
+                oursOutside(
+                        "io.quorate.client..",
+                        "io.quorate.calls",
+                        "io.quorate.api..",
+                        "io.quorate.admin.wire",
+                        "io.quorate.kv.v1"));
     }
 
     @Test
@@ -291,6 +310,8 @@ class ArchitectureTest {
         onlyIn(
                 "io.netty..",
                 "io.quorate.admin.port",
+                "io.quorate.client.channel",
+                "io.quorate.client.grpc",
                 "io.quorate.transport.grpc..",
                 "io.quorate.kv.etcd",
                 "io.quorate.kv.etcd.json",
@@ -301,6 +322,8 @@ class ArchitectureTest {
         onlyIn(
                 "io.grpc..",
                 "io.quorate.admin.port",
+                "io.quorate.client.channel",
+                "io.quorate.client.grpc",
                 "io.quorate.transport.grpc..",
                 "io.quorate.kv.etcd",
                 "io.quorate.kv.etcd.migrate",
@@ -313,7 +336,11 @@ class ArchitectureTest {
     @Test
     void transportsAndClientsUseNothingThatIsNewInNetty42() {
         forbid(
-                in("io.quorate.transport..", "io.quorate.kv.grpc..", "io.quorate.kv.thrift.."),
+                in(
+                        "io.quorate.transport..",
+                        "io.quorate.client..",
+                        "io.quorate.kv.grpc..",
+                        "io.quorate.kv.thrift.."),
                 in("io.netty..")
                         .and(
                                 matching(

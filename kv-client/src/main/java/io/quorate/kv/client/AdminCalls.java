@@ -2,6 +2,8 @@ package io.quorate.kv.client;
 
 import com.google.protobuf.Message;
 import io.quorate.api.support.FutureFailure;
+import io.quorate.calls.OnUnknownOutcome;
+import io.quorate.calls.RetryingCall;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.protocol.Backoff;
 import io.quorate.kv.protocol.KvConnection;
@@ -67,9 +69,12 @@ final class AdminCalls implements AutoCloseable {
     private <Q extends Message, A extends Message> A callLeader(
             KvMethod<Q, A> method, Q request, OnUnknownOutcome onUnknown, long deadlineNanos) {
         requireCallable(calls.routes().target());
-        RetryingCall<Q, A> call =
+        RetryingCall<NodeConnection, A> call =
                 new RetryingCall<>(
-                        calls, CallKind.ADMIN, method, request, onUnknown, deadlineNanos);
+                        calls,
+                        new KvRequest<>(calls, CallKind.ADMIN, method, request),
+                        onUnknown,
+                        deadlineNanos);
         CompletableFuture<A> result = call.start();
         try {
             return result.get();
@@ -108,7 +113,7 @@ final class AdminCalls implements AutoCloseable {
 
     /** Throws {@link IllegalArgumentException} if the operator configured an invalid host. */
     private void requireCallable(String endpoint) {
-        if (calls.routes().isConfigured(endpoint)) {
+        if (calls.routes().isListed(endpoint)) {
             KvProtocol.endpoint(endpoint);
         }
     }

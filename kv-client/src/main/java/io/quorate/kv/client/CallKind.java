@@ -1,6 +1,7 @@
 package io.quorate.kv.client;
 
 import com.google.protobuf.Message;
+import io.quorate.calls.Routes;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.ErrorDetail;

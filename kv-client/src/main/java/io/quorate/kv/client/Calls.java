@@ -1,6 +1,14 @@
 package io.quorate.kv.client;
 
 import com.google.protobuf.Message;
+import io.quorate.api.HostPort;
+import io.quorate.api.support.HostLookups;
+import io.quorate.calls.Client;
+import io.quorate.calls.Nodes;
+import io.quorate.calls.OnUnknownOutcome;
+import io.quorate.calls.Retries;
+import io.quorate.calls.RetryingCall;
+import io.quorate.calls.Routes;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.OutcomeUnknownException;
@@ -8,7 +16,9 @@ import io.quorate.kv.protocol.Backoff;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvProtocol;
+import io.quorate.kv.protocol.KvSecurity;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,19 +28,23 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Starts the {@link RetryingCall}s of one client, and owns what they share: the config, the routes
  * to the nodes, and the timer for backoff. Thread-safe.
  */
-final class Calls implements AutoCloseable {
+final class Calls implements Client<NodeConnection>, AutoCloseable {
 
     private static final Duration SESSION_TIMEOUT_MIN = Duration.ofMinutes(1);
 
     private final KvClientConfig config;
     private final Supplier<Duration> timeLeft;
-    private final Routes routes;
+    private final Optional<HostLookups> lookups;
+    private final Nodes<NodeConnection> nodes;
+    private final Routes<NodeConnection> routes;
 
     /**
      * For each {@link #pause} that has not elapsed, the action that fails its future when the
@@ -56,10 +70,15 @@ final class Calls implements AutoCloseable {
      * @param timeLeft shortens the timeout of a call; evaluated when the call starts
      */
     Calls(KvClientConfig config, Supplier<Duration> timeLeft) {
+        this(config, timeLeft, KvProtocol.named(config.protocol()));
+    }
+
+    private Calls(KvClientConfig config, Supplier<Duration> timeLeft, KvProtocol protocol) {
         this(
                 config,
                 timeLeft,
-                Routes.over(KvProtocol.named(config.protocol()), config),
+                protocol::connectionTo,
+                protocol.lookups(),
                 Executors.newSingleThreadScheduledExecutor(daemons("kv-client-timer")),
                 Executors.newCachedThreadPool(daemons("kv-client-retry")));
         // Reports unusable TLS files now, rather than at the first call.
@@ -69,12 +88,27 @@ final class Calls implements AutoCloseable {
     Calls(
             KvClientConfig config,
             Supplier<Duration> timeLeft,
-            Routes routes,
+            BiFunction<String, KvSecurity, KvConnection> connector,
+            Optional<HostLookups> lookups,
             ScheduledExecutorService timer,
             ExecutorService workers) {
         this.config = config;
         this.timeLeft = timeLeft;
-        this.routes = routes;
+        this.lookups = lookups;
+        KvSecurity security = config.security();
+        this.nodes =
+                new Nodes<>(
+                        endpoint ->
+                                new NodeConnection(
+                                        connector.apply(endpoint, security.forwarding()),
+                                        () -> connector.apply(endpoint, security)));
+        this.routes =
+                new Routes<>(
+                        nodes,
+                        config.endpoints(),
+                        config.followLeader(),
+                        endpoint -> security.token().isEmpty() || security.mayShowTokenAt(endpoint),
+                        System::nanoTime);
         this.timer = timer;
         this.workers = workers;
     }
@@ -114,7 +148,11 @@ final class Calls implements AutoCloseable {
 
     private <Q extends Message, A extends Message> CompletableFuture<A> start(
             KvMethod<Q, A> method, Q request, OnUnknownOutcome onUnknown, long deadlineNanos) {
-        return new RetryingCall<>(this, CallKind.DATA, method, request, onUnknown, deadlineNanos)
+        return new RetryingCall<>(
+                        this,
+                        new KvRequest<>(this, CallKind.DATA, method, request),
+                        onUnknown,
+                        deadlineNanos)
                 .start();
     }
 
@@ -123,7 +161,8 @@ final class Calls implements AutoCloseable {
         return System.nanoTime() + Math.min(timeoutNanos(), timeLeft.get().toNanos());
     }
 
-    Routes routes() {
+    @Override
+    public Routes<NodeConnection> routes() {
         return routes;
     }
 
@@ -131,7 +170,8 @@ final class Calls implements AutoCloseable {
         return config.retryPolicy().backoff(operation);
     }
 
-    boolean isClosed() {
+    @Override
+    public boolean isClosed() {
         return closed;
     }
 
@@ -142,6 +182,33 @@ final class Calls implements AutoCloseable {
     /** Whether calls may go to other nodes than the first endpoint. */
     boolean followsLeader() {
         return config.followLeader();
+    }
+
+    Retries retries(RetryPolicy.Operation operation) {
+        Backoff backoff = backoff(operation);
+        return new Retries(backoff.attemptsMax(), backoff::delayMillis);
+    }
+
+    /**
+     * Starts to open the connection that the first call will use, and to look up all hosts, so that
+     * a call waits for a slow name server only once.
+     */
+    void prepare() {
+        routes.node(routes.target()).forCalls(!config.followLeader()).prepare();
+        lookups.ifPresent(
+                names -> config.endpoints().stream().flatMap(Calls::host).forEach(names::lookUp));
+    }
+
+    @Override
+    public boolean awaitsLookup(String endpoint) {
+        return lookups.isPresent() && host(endpoint).anyMatch(lookups.get()::isUnanswered);
+    }
+
+    private static Stream<String> host(String endpoint) {
+        return HostPort.findLenient(endpoint)
+                .map(HostPort::host)
+                .filter(HostLookups::isName)
+                .stream();
     }
 
     /** The connection to one node, for a stream or a call without retries. */
@@ -158,8 +225,8 @@ final class Calls implements AutoCloseable {
         return Duration.ofMillis(Math.min(millis, KvCommand.LEASE_MILLIS_MAX));
     }
 
-    /** Returns a future that completes after a delay, or fails if the client is closed first. */
-    CompletableFuture<Void> pause(long millis) {
+    @Override
+    public CompletableFuture<Void> pause(long millis) {
         CompletableFuture<Void> pause = new CompletableFuture<>();
         Runnable abort = () -> pause.completeExceptionally(closedException());
         onClose.add(abort);
@@ -188,6 +255,7 @@ final class Calls implements AutoCloseable {
         timer.shutdownNow();
         workers.shutdown();
         onClose.forEach(Runnable::run);
-        routes.close();
+        nodes.close();
+        nodes.awaitEnd();
     }
 }

@@ -71,7 +71,7 @@ public final class KvClient implements AutoCloseable {
 
     KvClient(Calls calls) {
         this.calls = calls;
-        calls.routes().prepare();
+        calls.prepare();
         this.ownSession = new KvSession(calls, calls.sessionTimeout());
     }
 

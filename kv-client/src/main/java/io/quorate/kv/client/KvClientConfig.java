@@ -1,7 +1,7 @@
 package io.quorate.kv.client;
 
-import io.quorate.api.HostPort;
 import io.quorate.api.support.TypedText;
+import io.quorate.calls.Endpoints;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvTls;
@@ -140,14 +140,9 @@ public record KvClientConfig(
     }
 
     private static void checkEndpoint(String endpoint) {
-        if (!isEndpoint(endpoint)) {
+        if (!Endpoints.isOne(endpoint)) {
             throw new IllegalArgumentException(
                     "endpoint '" + endpoint + "' is not host:port, such as localhost:50051");
         }
-    }
-
-    /** Whether {@code text} is {@code host:port}, with a port from 1 to 65,535. */
-    static boolean isEndpoint(String text) {
-        return HostPort.findLenient(text).filter(endpoint -> endpoint.port() > 0).isPresent();
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.kv.client;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.support.FutureFailure;
+import io.quorate.calls.SequenceNumbers;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.KvOperation;
@@ -60,7 +61,7 @@ public final class KvSession implements AutoCloseable {
     /** A session that the servers have registered. */
     private static final class Registered {
         final CompletableFuture<Long> id;
-        final SequenceNumbers numbers = new SequenceNumbers();
+        final SequenceNumbers numbers = new SequenceNumbers(SessionCall.SEQUENCES_OPEN_MAX);
 
         Registered(CompletableFuture<Long> id) {
             this.id = id;

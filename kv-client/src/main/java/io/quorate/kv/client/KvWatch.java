@@ -4,9 +4,9 @@ import static io.quorate.kv.client.Requests.bytes;
 import static io.quorate.kv.client.Requests.proto;
 
 import io.quorate.api.Bytes;
+import io.quorate.calls.Resumption;
 import io.quorate.kv.KvChange;
 import io.quorate.kv.KvErrorCode;
-import io.quorate.kv.protocol.Backoff;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.Change;
 import io.quorate.kv.v1.WatchReply;
@@ -44,12 +44,6 @@ public final class KvWatch implements AutoCloseable {
     /** The error code of a watch whose next changes are no longer retained. */
     public static final String COMPACTED = KvErrorCode.COMPACTED;
 
-    /**
-     * How long a node may be silent before the watch moves to another. Nodes send a heartbeat every
-     * second.
-     */
-    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
-
     /** How often a wait checks whether the watch was closed. */
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -59,34 +53,20 @@ public final class KvWatch implements AutoCloseable {
     private final String columnFamily;
     private final Bytes prefix;
     private final long silenceNanos;
+    private final Resumption resumption;
     private final LinkedBlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
     private final ArrayDeque<KvChange> page = new ArrayDeque<>();
 
     /** When the current stream last delivered a reply, or was opened. */
     private long silentSinceNanos;
 
-    private String endpoint;
     private long nextVersion;
-
-    /** The number of streams that have failed since the last reply of any node. */
-    private int failedAttempts;
-
-    private long failingSinceNanos;
-
-    /**
-     * The number of streams that have failed since the watch last advanced; it determines the
-     * backoff.
-     */
-    private int failuresWithoutProgress;
-
-    /** The earliest time at which the next stream is opened. */
-    private long retryAtNanos = System.nanoTime();
 
     private volatile @Nullable WatchStream stream;
     private volatile boolean closed;
 
     KvWatch(Calls calls, String columnFamily, Bytes prefix, long fromVersion) {
-        this(calls, columnFamily, prefix, fromVersion, SILENCE_NANOS);
+        this(calls, columnFamily, prefix, fromVersion, Resumption.SILENCE_NANOS);
     }
 
     /**
@@ -98,7 +78,11 @@ public final class KvWatch implements AutoCloseable {
         this.columnFamily = columnFamily;
         this.prefix = prefix;
         this.nextVersion = fromVersion;
-        this.endpoint = calls.routes().target();
+        this.resumption =
+                new Resumption(
+                        calls.routes(),
+                        calls.retries(RetryPolicy.Operation.WATCH),
+                        calls.timeoutNanos());
     }
 
     /**
@@ -135,7 +119,7 @@ public final class KvWatch implements AutoCloseable {
             requireOpen();
             long now = System.nanoTime();
             long left = timeoutNanos - (now - since);
-            long pause = stream == null ? retryAtNanos - now : 0;
+            long pause = stream == null ? resumption.retryAtNanos() - now : 0;
             if (pause > 0) {
                 events.poll(
                         Math.max(0, Math.min(Math.min(left, pause), STEP_NANOS)),
@@ -179,7 +163,7 @@ public final class KvWatch implements AutoCloseable {
         silentSinceNanos = System.nanoTime();
         WatchStream opened =
                 WatchStream.open(
-                        calls.connection(endpoint),
+                        calls.connection(resumption.endpoint()),
                         WatchRequest.newBuilder()
                                 .setColumnFamily(columnFamily)
                                 .setPrefix(proto(prefix))
@@ -199,10 +183,7 @@ public final class KvWatch implements AutoCloseable {
             failOver(current, Objects.requireNonNull(event.failure()));
             return;
         }
-        failedAttempts = 0;
-        if (reply.getThroughVersion() >= nextVersion) {
-            failuresWithoutProgress = 0;
-        }
+        resumption.onReply(reply.getThroughVersion() >= nextVersion);
         for (Change change : reply.getChangesList()) {
             page.add(
                     new KvChange(
@@ -225,23 +206,9 @@ public final class KvWatch implements AutoCloseable {
         stream = null;
         requireOpen();
         KvClientException error = error(failure);
-        if (error.isFinal() || error.code().equals(COMPACTED)) {
+        if (error.isFinal() || error.code().equals(COMPACTED) || !resumption.failOver()) {
             throw error;
         }
-        long now = System.nanoTime();
-        if (failedAttempts++ == 0) {
-            failingSinceNanos = now;
-        }
-        endpoint = calls.followsLeader() ? calls.routes().after(endpoint) : endpoint;
-        Backoff backoff = calls.backoff(RetryPolicy.Operation.WATCH);
-        if (!backoff.allowsRetry(failedAttempts)
-                || now - failingSinceNanos > calls.timeoutNanos()) {
-            failedAttempts = 0;
-            throw error;
-        }
-        failuresWithoutProgress++;
-        retryAtNanos =
-                now + TimeUnit.MILLISECONDS.toNanos(backoff.delayMillis(failuresWithoutProgress));
     }
 
     private KvClientException error(KvFailure failure) {

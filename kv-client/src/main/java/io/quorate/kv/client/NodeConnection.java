@@ -1,15 +1,13 @@
 package io.quorate.kv.client;
 
+import io.quorate.calls.Node;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.Reach;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The connections to one node, and how long it has left calls unanswered. A suspended process, or
- * one behind a dead link, does not refuse connections, so only its silence reveals it.
- */
-final class NodeConnection {
+/** The connections to one node. */
+final class NodeConnection extends Node {
 
     /**
      * The connection for calls that the node must not forward: it answers them itself, or names the
@@ -18,7 +16,7 @@ final class NodeConnection {
     private final KvConnection connection;
 
     /** Whether the node can be reached. */
-    final Reach reach;
+    private final Reach reach;
 
     private final Supplier<KvConnection> connect;
 
@@ -29,16 +27,12 @@ final class NodeConnection {
     private @Nullable KvConnection forwarding;
 
     private boolean closed;
-    private int unanswered;
-    private long answeredNanos;
-
-    /** The silence until the last cancellation, which the next call continues. */
-    private long carriedNanos;
 
     /**
      * @param connect creates the connection for calls that may be forwarded
      */
     NodeConnection(KvConnection connection, Supplier<KvConnection> connect) {
+        super(System::nanoTime);
         this.connection = connection;
         this.reach = new Reach(connection);
         this.connect = connect;
@@ -55,44 +49,25 @@ final class NodeConnection {
         return forwarding;
     }
 
-    synchronized void onRequest() {
-        if (unanswered == 0) {
-            answeredNanos = System.nanoTime() - carriedNanos;
-        }
-        unanswered++;
-    }
-
-    /** Records a response, which may be a refusal. */
-    synchronized void onResponse() {
-        unanswered--;
-        answeredNanos = System.nanoTime();
-        carriedNanos = 0;
+    @Override
+    public synchronized void onResponse() {
+        super.onResponse();
         reach.answered();
     }
 
-    /** Records that a call was cancelled before its response. */
-    synchronized void onCancelled() {
-        unanswered--;
-        carriedNanos = System.nanoTime() - answeredNanos;
-    }
-
-    /**
-     * Records that a call failed without a response.
-     *
-     * @param sent whether the request may have reached the node
-     */
-    synchronized void onNoResponse(boolean sent) {
-        unanswered--;
-        carriedNanos = 0;
+    @Override
+    public synchronized void onNoResponse(boolean sent) {
+        super.onNoResponse(sent);
         reach.unanswered(sent);
     }
 
-    /** Whether calls are in flight, and none has been answered for more than {@code nanos}. */
-    synchronized boolean isSilentFor(long nanos) {
-        return unanswered > 0 && System.nanoTime() - answeredNanos > nanos;
+    @Override
+    public boolean isLost() {
+        return reach.isLost();
     }
 
-    synchronized void close() {
+    @Override
+    public synchronized void close() {
         closed = true;
         reach.close();
         connection.close();
@@ -101,7 +76,8 @@ final class NodeConnection {
         }
     }
 
-    void awaitEnd() throws InterruptedException {
+    @Override
+    public void awaitEnd() throws InterruptedException {
         connection.awaitEnd();
         KvConnection other;
         synchronized (this) {

@@ -14,12 +14,11 @@
  *       ClusterEngine}.
  * </ul>
  *
- * <p>Inside, {@code Calls} starts a {@code RetryingCall} for each call, by the rules of its {@code
- * CallKind}. {@code Routes} chooses the node, and when to try another, and {@code Caller} stands
- * for the user who may give up on a write. {@code TransactionLoop} retries after conflicts, {@code
- * ScanPages} fetches a scan's pages, and {@code WatchStream} a watch's events. {@code
- * LongOperations} waits for snapshots, digests and backups, while its {@code ProgressWatch} sees
- * them advance.
+ * <p>Inside, {@code Calls} retries each {@code KvRequest} by the rules of its {@code CallKind}, at
+ * a {@code NodeConnection} of each node. {@code Caller} stands for the user who may give up on a
+ * write. {@code TransactionLoop} retries after conflicts, {@code ScanPages} fetches a scan's pages,
+ * and {@code WatchStream} a watch's events. {@code LongOperations} waits for snapshots, digests and
+ * backups, while its {@code ProgressWatch} sees them advance.
  */
 @NullMarked
 package io.quorate.kv.client;

@@ -7,11 +7,9 @@ import io.grpc.ChannelCredentials;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
-import io.grpc.Context;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.netty.NettyChannelBuilder;
@@ -19,9 +17,10 @@ import io.grpc.netty.NettySslContextChannelCredentials;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.quorate.api.support.HostLookups;
+import io.quorate.client.channel.Channels;
+import io.quorate.client.channel.SentTracer;
 import io.quorate.kv.protocol.Callbacks;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
@@ -110,55 +109,36 @@ final class GrpcConnection implements KvConnection {
         this.calls =
                 ClientInterceptors.intercept(
                         NamespaceMethods.forHeaders(channel, headers),
-                        GrpcConnection::newCall,
+                        Channels::newCall,
                         MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
-    /**
-     * Creates a call in the root context. If the application is itself a gRPC server, the caller's
-     * context is cancelled when its own call ends, which must not cancel a stream that other
-     * callers share.
-     */
-    private static <Q, A> ClientCall<Q, A> newCall(
-            MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-        Context callers = Context.ROOT.attach();
-        try {
-            return next.newCall(method, options);
-        } finally {
-            Context.ROOT.detach(callers);
-        }
-    }
-
     /** The event loop must not read files, so the resolver's thread reloads those of TLS. */
-    private static NettyChannelBuilder withTls(String target, KvTls tls) {
+    private static NettyChannelBuilder withTls(String endpoint, KvTls tls, HostLookups lookups) {
         Supplier<LoadedTls> reloading = tls.contents();
         AtomicReference<LoadedTls> newest = new AtomicReference<>(reloading.get());
         ChannelCredentials credentials =
                 NettySslContextChannelCredentials.create(
                         ReloadingSslContext.forClient(
                                 tls.source().isPresent() ? tls : tls.from(newest::get)));
-        return NettyChannelBuilder.forTarget(target, credentials)
-                .setNameResolverArg(HostResolver.PREPARATION, () -> newest.set(reloading.get()));
+        return Channels.builder(endpoint, credentials, lookups, () -> newest.set(reloading.get()));
     }
 
     private static ManagedChannel connect(
             String endpoint, KvSecurity security, HostLookups lookups, EventLoop loop) {
         try {
-            String target = HostResolver.target(endpoint);
             return security.tls()
-                    .map(tls -> withTls(target, tls))
+                    .map(tls -> withTls(endpoint, tls, lookups))
                     .orElseGet(
                             () ->
-                                    NettyChannelBuilder.forTarget(
-                                            target, InsecureChannelCredentials.create()))
-                    .setNameResolverArg(HostResolver.LOOKUPS, lookups)
-                    .defaultLoadBalancingPolicy(RacingBalancer.policy())
+                                    Channels.builder(
+                                            endpoint,
+                                            InsecureChannelCredentials.create(),
+                                            lookups,
+                                            () -> {}))
                     .eventLoopGroup(loop)
                     .channelType(EventLoops.channelType())
-                    // A node that starts on this machine may need the connection's local port.
-                    .withOption(ChannelOption.SO_REUSEADDR, true)
                     .maxInboundMessageSize(MESSAGE_BYTES_MAX)
-                    .keepAliveTime(30, TimeUnit.SECONDS)
                     .build();
         } catch (RuntimeException e) {
             EventLoops.release();
@@ -329,16 +309,9 @@ final class GrpcConnection implements KvConnection {
         GrpcMethods.of(KvMethod.WRITE);
     }
 
-    /**
-     * Skips the channel's own reconnect backoff. A channel without a connection also resolves
-     * again, and so reloads the files of TLS, before it connects.
-     */
     @Override
     public void reconnect() {
-        ConnectivityState state = channel.getState(false);
-        if (state == ConnectivityState.TRANSIENT_FAILURE || state == ConnectivityState.IDLE) {
-            channel.enterIdle();
-        }
+        Channels.reconnect(channel);
     }
 
     @Override

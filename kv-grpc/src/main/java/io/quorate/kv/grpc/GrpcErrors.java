@@ -6,12 +6,11 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.quorate.admin.wire.ErrorCode;
 import io.quorate.admin.wire.Headers;
+import io.quorate.client.channel.Channels;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.v1.ErrorDetail;
-import java.io.IOException;
 import java.util.Optional;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,22 +91,7 @@ final class GrpcErrors {
 
     /** The failure of a call that ended without an answer. */
     static KvFailure silence(Status status, boolean sent) {
-        return KvFailure.silence(status.getCode().name(), reason(status), sent);
-    }
-
-    /**
-     * The reason for a failure. If the connection failed, gRPC's description omits the reason, so
-     * it is taken from the cause.
-     */
-    private static String reason(Status status) {
-        @Nullable Throwable cause = status.getCause();
-        // Netty wraps the failure of a TLS handshake.
-        if (cause != null && cause.getCause() instanceof SSLException tls) {
-            return "TLS: " + tls.getMessage();
-        }
-        @Nullable String causeMessage = cause instanceof IOException ? cause.getMessage() : null;
-        @Nullable String reason = causeMessage == null ? status.getDescription() : causeMessage;
-        return reason == null ? "" : reason;
+        return KvFailure.silence(status.getCode().name(), Channels.reason(status), sent);
     }
 
     /** The detail in a failure's trailers, if it is present and can be parsed. */

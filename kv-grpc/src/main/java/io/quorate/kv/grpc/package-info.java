@@ -3,9 +3,8 @@
  * API over gRPC implements {@link GrpcApi}. To read the code, begin at {@link GrpcKvProtocol}.
  *
  * <ul>
- *   <li>A client: {@code GrpcConnection} has the channel, with its keepalive and other options, and
- *       {@code RacingBalancer} connects it. {@code CallStream} carries many calls, and {@code
- *       GrpcStream} a stream of replies.
+ *   <li>A client: {@code GrpcConnection} has the channel. {@code CallStream} carries many calls,
+ *       and {@code GrpcStream} a stream of replies.
  *   <li>A node: {@link GrpcFrontEnd} has the server and its options, {@code KvGrpcApi} the
  *       services, and {@code ServedCalls} the other end of a {@code CallStream}. {@code SharedPort}
  *       adds an {@link Http1Service} at the same port.

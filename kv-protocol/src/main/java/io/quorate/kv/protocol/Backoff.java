@@ -1,5 +1,6 @@
 package io.quorate.kv.protocol;
 
+import io.quorate.calls.Retries;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -60,10 +61,7 @@ public record Backoff(Duration initialDelay, Duration delayMax, boolean jitter, 
 
     /** The delay before the next attempt, after this many (at least 1) have failed. */
     public long delayMillis(int failedAttempts) {
-        // Cap at 30 doublings: they raise even 1 ms above the maximum of a day, and the shift
-        // cannot overflow.
-        int doublings = Math.min(failedAttempts - 1, 30);
-        long delay = Math.min(delayMax.toMillis(), initialDelay.toMillis() << doublings);
-        return jitter ? ThreadLocalRandom.current().nextLong((delay + 1) / 2, delay + 1) : delay;
+        long delay = Retries.doubled(initialDelay.toMillis(), delayMax.toMillis(), failedAttempts);
+        return jitter ? Retries.shorten(delay, ThreadLocalRandom.current()) : delay;
     }
 }

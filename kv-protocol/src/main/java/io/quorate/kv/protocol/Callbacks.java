@@ -1,17 +1,12 @@
 package io.quorate.kv.protocol;
 
-import java.util.Iterator;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import io.quorate.calls.CallbackQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs tasks that may block, such as the callbacks of completed calls, off the event loop. One
@@ -23,17 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Callbacks {
 
-    /** A task that runs longer than this counts as blocked. */
-    private static final long BLOCKED_AFTER_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
-
-    /** Deferred work runs after at most this many consecutive tasks. */
-    private static final int CONSECUTIVE_TASKS_MAX = 128;
-
-    /** It also runs once consecutive tasks have taken this long. */
-    private static final long CONSECUTIVE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(5);
-
     private static final ExecutorService THREADS =
-            Executors.newCachedThreadPool(CallbackThread::new);
+            Executors.newCachedThreadPool(Callbacks::newThread);
 
     /**
      * Schedules the check for a blocked worker thread. It is not an event loop, because a task may
@@ -42,19 +28,7 @@ public final class Callbacks {
      */
     private static final Executor CHECK_TIMER = newCheckTimer();
 
-    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-
-    /** The work that waits for the queued tasks. */
-    private final Queue<Runnable> afterwards = new ConcurrentLinkedQueue<>();
-
-    /** The active worker; null if there are no tasks. */
-    private final AtomicReference<@Nullable Worker> current = new AtomicReference<>();
-
-    private final AtomicBoolean checkScheduled = new AtomicBoolean();
-
-    private final LongSupplier nanoTime;
-    private final Executor threads;
-    private final Executor checkTimer;
+    private final CallbackQueue queue;
 
     /** Creates an empty queue of tasks. */
     public Callbacks() {
@@ -65,25 +39,26 @@ public final class Callbacks {
         this(nanoTime, THREADS, CHECK_TIMER);
     }
 
-    /**
-     * @param threads runs each worker on a {@link CallbackThread}
-     */
     Callbacks(LongSupplier nanoTime, Executor threads, Executor checkTimer) {
-        this.nanoTime = nanoTime;
-        this.threads = threads;
-        this.checkTimer = checkTimer;
+        this.queue = new CallbackQueue(nanoTime, threads, checkTimer);
+    }
+
+    static Thread newThread(Runnable work) {
+        return new CallbackQueue.CallbackThread(work, "kv-client-callbacks");
     }
 
     private static Executor newCheckTimer() {
-        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, CallbackThread::new);
+        ScheduledThreadPoolExecutor timer =
+                new ScheduledThreadPoolExecutor(1, Callbacks::newThread);
         timer.setKeepAliveTime(1, TimeUnit.MINUTES);
         timer.allowCoreThreadTimeOut(true);
-        return check -> timer.schedule(check, 2 * BLOCKED_AFTER_NANOS, TimeUnit.NANOSECONDS);
+        return check ->
+                timer.schedule(check, CallbackQueue.CHECK_DELAY_NANOS, TimeUnit.NANOSECONDS);
     }
 
     /** Adds a task, to be run after the next {@link #wake}. */
     public void add(Runnable task) {
-        tasks.add(task);
+        queue.add(task);
     }
 
     /**
@@ -94,157 +69,15 @@ public final class Callbacks {
      *     must then run the work itself
      */
     public static boolean afterwards(Runnable deferred) {
-        Callbacks own =
-                Thread.currentThread() instanceof CallbackThread thread ? thread.runs : null;
-        return own != null && own.afterQueuedTasks(deferred);
+        return CallbackQueue.afterwards(deferred);
     }
 
-    /**
-     * As {@link #afterwards}, for any thread, and for the tasks of this queue.
-     *
-     * @return false unless a worker has further tasks; the caller must then run the work itself
-     */
     boolean afterQueuedTasks(Runnable deferred) {
-        if (current.get() == null || tasks.isEmpty()) {
-            return false;
-        }
-        afterwards.add(deferred);
-        if (current.get() == null) {
-            // The worker has ended meanwhile.
-            wake();
-        } else {
-            scheduleCheck();
-        }
-        return true;
+        return queue.afterQueuedTasks(deferred);
     }
 
     /** Starts a worker for the queued tasks, unless one is making progress. */
     public void wake() {
-        // Count the queued tasks first, because a new worker would take one off the queue at once.
-        boolean several = hasSeveral();
-        Worker worker = current.get();
-        boolean started = (worker == null || worker.isBlocked()) && replace(worker);
-        if (!started || several) {
-            scheduleCheck();
-        }
-    }
-
-    private boolean replace(@Nullable Worker worker) {
-        Worker next = new Worker();
-        boolean started =
-                current.compareAndSet(worker, next)
-                        || (worker != null && current.compareAndSet(null, next));
-        if (started) {
-            threads.execute(next);
-        }
-        return started;
-    }
-
-    private boolean hasSeveral() {
-        Iterator<Runnable> waiting = tasks.iterator();
-        if (waiting.hasNext()) {
-            waiting.next();
-        }
-        return waiting.hasNext() || !afterwards.isEmpty();
-    }
-
-    /** Schedules a check for a blocked worker, if tasks are queued behind the current one. */
-    private void scheduleCheck() {
-        if (!isEmpty() && checkScheduled.compareAndSet(false, true)) {
-            checkTimer.execute(this::checkWorker);
-        }
-    }
-
-    private boolean isEmpty() {
-        return tasks.isEmpty() && afterwards.isEmpty();
-    }
-
-    private void checkWorker() {
-        checkScheduled.set(false);
-        if (!isEmpty()) {
-            wake();
-        }
-    }
-
-    static final class CallbackThread extends Thread {
-
-        /** The queue whose tasks this thread is running; null while it is idle. */
-        private @Nullable Callbacks runs;
-
-        CallbackThread(Runnable work) {
-            super(work, "kv-client-callbacks");
-            setDaemon(true);
-        }
-    }
-
-    private final class Worker implements Runnable {
-
-        /**
-         * Whether the worker has started. A worker that is still waiting for its thread does not
-         * count as blocked.
-         */
-        private volatile boolean runs;
-
-        /** When the current task started. */
-        private volatile long taskStartNanos;
-
-        /**
-         * The number of tasks since deferred work last ran. It starts at the maximum, so that a new
-         * worker runs deferred work first: the previous worker's blocked task may be waiting for
-         * that work.
-         */
-        private int consecutiveTasks = CONSECUTIVE_TASKS_MAX;
-
-        private long consecutiveSinceNanos;
-
-        boolean isBlocked() {
-            return runs && nanoTime.getAsLong() - taskStartNanos > BLOCKED_AFTER_NANOS;
-        }
-
-        @Override
-        public void run() {
-            CallbackThread thread = (CallbackThread) Thread.currentThread();
-            thread.runs = Callbacks.this;
-            taskStartNanos = nanoTime.getAsLong();
-            runs = true;
-            try {
-                runAll();
-            } finally {
-                thread.runs = null;
-            }
-        }
-
-        private void runAll() {
-            while (current.get() == this) {
-                Runnable task = next();
-                if (task != null) {
-                    taskStartNanos = nanoTime.getAsLong();
-                    task.run();
-                } else if (current.compareAndSet(this, null)
-                        // If a task was added while this worker still looked active, become the
-                        // active worker again.
-                        && (isEmpty() || !current.compareAndSet(null, this))) {
-                    return;
-                }
-            }
-        }
-
-        private @Nullable Runnable next() {
-            boolean isDeferredDue =
-                    consecutiveTasks == CONSECUTIVE_TASKS_MAX
-                            || taskStartNanos - consecutiveSinceNanos >= CONSECUTIVE_NANOS_MAX;
-            Runnable task = isDeferredDue ? null : tasks.poll();
-            if (task != null) {
-                consecutiveTasks++;
-                return task;
-            }
-            Runnable deferred = afterwards.poll();
-            if (deferred != null) {
-                return deferred;
-            }
-            consecutiveTasks = 0;
-            consecutiveSinceNanos = taskStartNanos;
-            return tasks.poll();
-        }
+        queue.wake();
     }
 }

@@ -3,8 +3,7 @@ package io.quorate.kv.protocol;
 import io.quorate.api.HostPort;
 import io.quorate.api.Providers;
 import io.quorate.api.support.HostLookups;
-import java.net.URI;
-import java.net.URISyntaxException;
+import io.quorate.calls.Endpoints;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -75,32 +74,7 @@ public interface KvProtocol extends KvFrontEndProvider {
      *     characters that no host name can have
      */
     static HostPort endpoint(String text) {
-        HostPort endpoint =
-                HostPort.findLenient(text)
-                        .orElseThrow(
-                                () ->
-                                        new IllegalArgumentException(
-                                                "endpoint '"
-                                                        + text
-                                                        + "' is not host:port, such as"
-                                                        + " localhost:50051"));
-        if (!isCallable(endpoint)) {
-            throw new IllegalArgumentException(
-                    "endpoint '"
-                            + text
-                            + "' cannot be called: '"
-                            + endpoint.host()
-                            + "' is no host");
-        }
-        return endpoint;
-    }
-
-    private static boolean isCallable(HostPort endpoint) {
-        try {
-            return new URI("//" + endpoint).getRawAuthority() != null;
-        } catch (URISyntaxException e) {
-            return false;
-        }
+        return Endpoints.parse(text);
     }
 
     /**

@@ -66,9 +66,7 @@ class CallbacksTest {
     void slowTasksDelayDeferredWorkByOnlyAFewMilliseconds() {
         Callbacks unchecked =
                 new Callbacks(
-                        nanos::get,
-                        worker -> new Callbacks.CallbackThread(worker).start(),
-                        check -> {});
+                        nanos::get, worker -> Callbacks.newThread(worker).start(), check -> {});
         CompletableFuture<Long> ranAt = new CompletableFuture<>();
         unchecked.add(() -> Callbacks.afterwards(() -> {}));
         unchecked.add(() -> Callbacks.afterwards(() -> ranAt.complete(nanos.get())));

@@ -5,6 +5,7 @@ import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
 import com.google.protobuf.Message;
+import io.quorate.calls.Nodes;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.fake.FakeConnection;
 import io.quorate.kv.protocol.KvFailure;
@@ -20,11 +21,10 @@ class CallsRaceTest {
 
     @RaceTest(
             @Planted(
-                    in = Routes.class,
-                    right =
-                            "NodeConnection node = nodes.computeIfAbsent(endpoint, this::connect); if (closed) {",
+                    in = Nodes.class,
+                    right = "N node = nodes.computeIfAbsent(endpoint, connect); if (closed) {",
                     wrong =
-                            "boolean wasClosed = closed; NodeConnection node = nodes.computeIfAbsent(endpoint, this::connect); if (wasClosed) {"))
+                            "boolean wasClosed = closed; N node = nodes.computeIfAbsent(endpoint, connect); if (wasClosed) {"))
     void aCloseEndsEachCallAndEachConnection() {
         explore(
                 60,

@@ -28,10 +28,8 @@ final class FakeCluster {
                 new Calls(
                         CONFIG,
                         CONFIG::timeout,
-                        new Routes(
-                                CONFIG,
-                                (endpoint, security) -> connect.get().listedIn(opened),
-                                Optional.empty()),
+                        (endpoint, security) -> connect.get().listedIn(opened),
+                        Optional.empty(),
                         timer,
                         workers);
     }

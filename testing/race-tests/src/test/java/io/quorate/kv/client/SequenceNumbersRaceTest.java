@@ -4,6 +4,7 @@ import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
+import io.quorate.calls.SequenceNumbers;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import java.util.List;
@@ -23,7 +24,7 @@ class SequenceNumbersRaceTest {
         explore(
                 100,
                 () -> {
-                    SequenceNumbers numbers = new SequenceNumbers();
+                    SequenceNumbers numbers = new SequenceNumbers(1024);
                     long first = numbers.next().join();
                     Queue<Long> given = new ConcurrentLinkedQueue<>();
                     concurrently(

@@ -11,7 +11,7 @@ final class CallbackThreads implements Executor {
 
     @Override
     public void execute(Runnable worker) {
-        Thread thread = new Callbacks.CallbackThread(worker);
+        Thread thread = Callbacks.newThread(worker);
         // Lincheck does not control daemons.
         thread.setDaemon(false);
         thread.start();

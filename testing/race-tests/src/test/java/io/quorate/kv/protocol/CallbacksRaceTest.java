@@ -4,6 +4,7 @@ import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
+import io.quorate.calls.CallbackQueue;
 import io.quorate.kv.fake.ManualLoop;
 import io.quorate.kv.fake.Transcript;
 import io.quorate.races.Planted;
@@ -16,7 +17,7 @@ class CallbacksRaceTest {
 
     @RaceTest(
             @Planted(
-                    in = Callbacks.class,
+                    in = CallbackQueue.class,
                     right = "(isEmpty() || !current.compareAndSet(null, this))",
                     wrong = "true"))
     void tasksRunOnceAndOneAtATime() {
@@ -48,7 +49,7 @@ class CallbacksRaceTest {
 
     @RaceTest(
             @Planted(
-                    in = Callbacks.class,
+                    in = CallbackQueue.class,
                     right = "if (current.get() == null) {",
                     wrong = "if (false) {"))
     void workOfAnotherThreadNeedsNoTimer() {
@@ -73,7 +74,7 @@ class CallbacksRaceTest {
 
     @RaceTest(
             @Planted(
-                    in = Callbacks.class,
+                    in = CallbackQueue.class,
                     right = "if (!started || several) {",
                     wrong = "if (!started || hasSeveral()) {"))
     void aBlockedTaskHoldsUpNoOther() {

@@ -1,12 +1,6 @@
-package io.quorate.kv.client;
+package io.quorate.calls;
 
-import com.google.protobuf.Message;
-import io.quorate.kv.KvErrorCode;
-import io.quorate.kv.OutcomeUnknownException;
-import io.quorate.kv.client.Routes.Route;
-import io.quorate.kv.protocol.KvConnection;
-import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvMethod;
+import io.quorate.calls.Routes.Route;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -14,22 +8,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call with all its attempts. It goes to the presumed leader first, then to the leader that a
  * refusal names, then to the other endpoints in turn. It stops at a reply, at an error that is not
- * retryable, at its deadline, at the attempt limit of the {@link RetryPolicy}, or when its future
- * is cancelled.
+ * retryable, at its deadline, at the attempt limit of the {@link Retries}, or when its future is
+ * cancelled.
  *
  * <p>Attempts never overlap, so the mutable fields need no lock.
+ *
+ * @param <N> a node with its connections
+ * @param <A> the reply
  */
-final class RetryingCall<Q extends Message, A extends Message> {
+public final class RetryingCall<N extends Node, A> {
 
     private static final long RESERVE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Calls calls;
-    private final Routes routes;
-    private final CallKind kind;
-    private final KvMethod<Q, A> method;
-    private final Q request;
+    private final Client<N> client;
+    private final Routes<N> routes;
+    private final Request<N, A> request;
     private final OnUnknownOutcome onUnknownOutcome;
-    private final long startNanos = System.nanoTime();
+    private final long startNanos;
     private final long deadlineNanos;
     private final CompletableFuture<A> result = new CompletableFuture<>();
 
@@ -39,11 +34,11 @@ final class RetryingCall<Q extends Message, A extends Message> {
     /** Whether the latest attempt is a retry that has followed its failure without a pause. */
     private boolean isPromptRetry;
 
-    /** The configured endpoint that was tried last; empty if none was. */
-    private String lastConfigured = "";
+    /** The listed endpoint that was tried last; empty if none was. */
+    private String lastListed = "";
 
     /** The most informative failure so far; null until an attempt has failed. */
-    private @Nullable KvFailure reported;
+    private @Nullable Failure reported;
 
     /**
      * A suffix for the error message: why the client could not reach the leader that it was
@@ -58,18 +53,15 @@ final class RetryingCall<Q extends Message, A extends Message> {
 
     private volatile boolean cancelled;
 
-    RetryingCall(
-            Calls calls,
-            CallKind kind,
-            KvMethod<Q, A> method,
-            Q request,
+    public RetryingCall(
+            Client<N> client,
+            Request<N, A> request,
             OnUnknownOutcome onUnknownOutcome,
             long deadlineNanos) {
-        this.calls = calls;
-        this.routes = calls.routes();
-        this.kind = kind;
-        this.method = method;
+        this.client = client;
+        this.routes = client.routes();
         this.request = request;
+        this.startNanos = routes.nanoTime();
         this.onUnknownOutcome = onUnknownOutcome;
         this.deadlineNanos = deadlineNanos;
     }
@@ -79,36 +71,33 @@ final class RetryingCall<Q extends Message, A extends Message> {
      * attempt would have no time to get its reply, and would turn a definite refusal into an
      * unknown outcome.
      */
-    static long reserveNanos(long timeoutNanos) {
+    public static long reserveNanos(long timeoutNanos) {
         return Math.min(RESERVE_NANOS_MAX, Math.max(0, timeoutNanos) / 10);
     }
 
-    CompletableFuture<A> start() {
+    public CompletableFuture<A> start() {
         attempt(routes.first());
         return result;
     }
 
     /** Prevents further attempts. An attempt in flight still completes the call. */
-    void cancelRetries() {
+    public void cancelRetries() {
         cancelled = true;
     }
 
     private void attempt(Route route) {
-        NodeConnection node = routes.node(route.endpoint());
-        KvConnection connection = node.forCalls(route.forwarded());
-        if (calls.isClosed()) {
-
-            fail(Calls.closedException());
+        N node = routes.node(route.endpoint());
+        if (client.isClosed()) {
+            fail(null);
             return;
         }
         attempts++;
-        if (routes.isConfigured(route.endpoint())) {
-            lastConfigured = route.endpoint();
+        if (routes.isListed(route.endpoint())) {
+            lastListed = route.endpoint();
         }
-        connection.reconnect();
         node.onRequest();
-        CompletableFuture<A> sent = send(connection);
-        if (method == KvMethod.WRITE) {
+        CompletableFuture<A> sent = send(node, route);
+        if (request.isWithdrawable()) {
             // The write may wait in the connection, which drops it if it is cancelled.
             result.whenComplete((reply, failure) -> sent.cancel(false));
         }
@@ -120,10 +109,9 @@ final class RetryingCall<Q extends Message, A extends Message> {
                     } else if (sent.isCancelled() && result.isDone()) {
                         onCancelled(route, node);
                     } else {
-                        recordHealth(route, node, KvFailure.of(failure));
-                        onFailure(
-                                route,
-                                kind.explain(route.endpoint(), request, KvFailure.of(failure)));
+                        Failure known = request.failureOf(failure);
+                        recordHealth(route, node, known);
+                        onFailure(route, request.explain(route.endpoint(), known));
                     }
                 });
     }
@@ -132,9 +120,9 @@ final class RetryingCall<Q extends Message, A extends Message> {
      * Sends one attempt. Failures are returned in the future, never thrown, because retries run on
      * another thread, where an exception would be lost.
      */
-    private CompletableFuture<A> send(KvConnection connection) {
+    private CompletableFuture<A> send(N node, Route route) {
         try {
-            return connection.call(method, request, attemptTimeoutNanos());
+            return request.send(node, route.forwarded(), attemptTimeoutNanos());
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -145,15 +133,15 @@ final class RetryingCall<Q extends Message, A extends Message> {
      * of the remaining time. A write that cannot be repeated gets all of it.
      */
     private long attemptTimeoutNanos() {
-        long nanos = deadlineNanos - System.nanoTime();
-        if (onUnknownOutcome != OnUnknownOutcome.FAIL && calls.followsLeader()) {
-            nanos = Math.min(nanos, kind.attemptTimeoutNanos(calls.timeoutNanos()));
+        long nanos = deadlineNanos - routes.nanoTime();
+        if (onUnknownOutcome != OnUnknownOutcome.FAIL && routes.followsLeader()) {
+            nanos = Math.min(nanos, request.attemptTimeoutNanos());
         }
         return Math.max(1, nanos);
     }
 
     /** A caller who gives up says nothing about the node; only the node's lasting silence does. */
-    private void onCancelled(Route route, NodeConnection node) {
+    private void onCancelled(Route route, N node) {
         if (node.isSilentFor(Routes.SILENCE_NANOS_MAX)) {
             routes.avoid(route.endpoint());
         }
@@ -161,64 +149,64 @@ final class RetryingCall<Q extends Message, A extends Message> {
     }
 
     /** Records whether the node responded, for the routing of later calls. */
-    private void recordHealth(Route route, NodeConnection node, KvFailure failure) {
+    private void recordHealth(Route route, N node, Failure failure) {
         if (failure.isAnswer()) {
             node.onResponse();
         } else {
-            node.onNoResponse(failure.detail().getOutcomeUnknown());
+            node.onNoResponse(failure.isOutcomeUnknown());
         }
         // The node may time out before the client does, so treat its TIMEOUT like no response.
-        if (!failure.isAnswer() || failure.detail().getCode().equals(KvErrorCode.TIMEOUT)) {
+        if (!failure.isAnswer() || failure.kind() == Failure.Kind.TIMED_OUT) {
             routes.avoid(route.endpoint());
         }
     }
 
-    private void onFailure(Route route, KvFailure failure) {
-        if (onUnknownOutcome != OnUnknownOutcome.IGNORE && failure.detail().getOutcomeUnknown()) {
-            unknownOutcome = failure.detail().getMessage();
+    private void onFailure(Route route, Failure failure) {
+        if (onUnknownOutcome != OnUnknownOutcome.IGNORE && failure.isOutcomeUnknown()) {
+            unknownOutcome = failure.message();
         }
-        KvClientException error = errorAfter(route, failure);
+        Failure error = errorAfter(route, failure);
         if ((onUnknownOutcome == OnUnknownOutcome.FAIL && unknownOutcome != null)
-                || !kind.isRetryable(failure)
-                || !calls.backoff(kind.operation).allowsRetry(attempts)
-                || calls.isClosed()) {
+                || !failure.isRetryable()
+                || !request.retries().allowsRetry(attempts)
+                || client.isClosed()) {
             fail(error);
-        } else if (calls.followsLeader()) {
+        } else if (routes.followsLeader()) {
             chooseRoute(route, failure, error);
-        } else if (routes.awaitsLookup(route.endpoint())) {
+        } else if (client.awaitsLookup(route.endpoint())) {
             // Nothing was sent, and there is no other node to try.
-            schedule(route, calls.backoff(kind.operation).delayMillis(pauses + 1), error);
+            schedule(route, request.retries().delayMillis(pauses + 1), error);
         } else {
             fail(error);
         }
     }
 
-    private void chooseRoute(Route failed, KvFailure failure, KvClientException error) {
-        long backoffMillis = calls.backoff(kind.operation).delayMillis(pauses + 1);
-        String leader = failure.detail().getLeaderClientAddress();
-        boolean canForward = kind == CallKind.DATA;
+    private void chooseRoute(Route failed, Failure failure, Failure error) {
+        long backoffMillis = request.retries().delayMillis(pauses + 1);
+        String leader = failure.leader();
+        boolean canForward = request.canBeForwarded();
         boolean redirectFailed =
                 !failure.isAnswer()
-                        && !failure.detail().getOutcomeUnknown()
-                        && !routes.isConfigured(failed.endpoint())
-                        && !lastConfigured.isEmpty();
+                        && !failure.isOutcomeUnknown()
+                        && !routes.isListed(failed.endpoint())
+                        && !lastListed.isEmpty();
         if (routes.isReachable(leader)) {
             // Back off at every other redirect, so that two nodes that name each other as leader
             // cause no busy loop.
-            schedule(Route.to(leader), isPromptRetry ? backoffMillis : 0, error);
-        } else if (canForward && KvClientConfig.isEndpoint(leader) && !failed.forwarded()) {
-            schedule(Route.through(failed.endpoint()), 0, error);
+            schedule(routes.to(leader), isPromptRetry ? backoffMillis : 0, error);
+        } else if (canForward && Endpoints.isOne(leader) && !failed.forwarded()) {
+            schedule(routes.through(failed.endpoint()), 0, error);
         } else if (canForward && redirectFailed) {
             // The client cannot reach the leader, but the node that redirected it may be able to.
             // Ask that node to forward the call.
-            schedule(Route.through(lastConfigured), 0, error);
+            schedule(routes.through(lastListed), 0, error);
         } else {
-            schedule(Route.to(routes.after(lastConfigured)), backoffMillis, error);
+            schedule(routes.to(routes.after(lastListed)), backoffMillis, error);
         }
     }
 
-    private void schedule(Route next, long delayMillis, KvClientException error) {
-        if (deadlineNanos - System.nanoTime() <= TimeUnit.MILLISECONDS.toNanos(delayMillis)) {
+    private void schedule(Route next, long delayMillis, Failure error) {
+        if (deadlineNanos - routes.nanoTime() <= TimeUnit.MILLISECONDS.toNanos(delayMillis)) {
             fail(error);
             return;
         }
@@ -228,13 +216,13 @@ final class RetryingCall<Q extends Message, A extends Message> {
             retry(next, error);
         } else {
             pauses++;
-            calls.pause(delayMillis)
+            client.pause(delayMillis)
                     .whenComplete(
                             (elapsed, closed) -> {
                                 if (closed == null) {
                                     retry(next, error);
                                 } else {
-                                    fail(Calls.closedException());
+                                    fail(null);
                                 }
                             });
         }
@@ -244,13 +232,13 @@ final class RetryingCall<Q extends Message, A extends Message> {
      * Starts a scheduled retry, or fails with {@code error} if too little time is left. The
      * deadline is checked again here, since the retry's timer may fire late.
      */
-    private void retry(Route next, KvClientException error) {
+    private void retry(Route next, Failure error) {
         boolean isRefusedWrite =
                 onUnknownOutcome != OnUnknownOutcome.IGNORE && unknownOutcome == null;
         long reserve = isRefusedWrite ? reserveNanos(deadlineNanos - startNanos) : 0;
         if (cancelled || result.isDone()) {
-            fail(Calls.closedException());
-        } else if (deadlineNanos - System.nanoTime() <= reserve) {
+            fail(null);
+        } else if (deadlineNanos - routes.nanoTime() <= reserve) {
             fail(error);
         } else {
             attempt(next);
@@ -262,29 +250,21 @@ final class RetryingCall<Q extends Message, A extends Message> {
      * another node's silence. Any earlier failure is more informative than an exceeded deadline,
      * since the last attempt may have had almost no time.
      */
-    private KvClientException errorAfter(Route route, KvFailure failure) {
+    private Failure errorAfter(Route route, Failure failure) {
         if (reported == null || failure.isAnswer()) {
             reported = failure;
         } else if (!reported.isAnswer()) {
-            boolean timedOut = failure.detail().getCode().equals(KvErrorCode.DEADLINE_EXCEEDED);
-            reported = timedOut ? reported : failure;
-        } else if (reported.detail().getLeaderClientAddress().equals(route.endpoint())) {
-            leaderProblem = "; " + failure.detail().getMessage();
+            reported = failure.kind() == Failure.Kind.SILENT ? reported : failure;
+        } else if (reported.leader().equals(route.endpoint())) {
+            leaderProblem = "; " + failure.message();
         }
-        return KvClientException.of(
-                reported.detail().getCode().equals(KvErrorCode.NOT_LEADER)
-                        ? reported.withMessage(reported.detail().getMessage() + leaderProblem)
-                        : reported);
+        return reported.kind() == Failure.Kind.NOT_LEADER
+                ? reported.withMessage(reported.message() + leaderProblem)
+                : reported;
     }
 
-    /**
-     * Fails the call. If an earlier attempt may have taken effect, the outcome is reported as
-     * unknown, unless the error proves that the write had no effect.
-     */
-    private void fail(KvClientException error) {
-        result.completeExceptionally(
-                unknownOutcome == null || error.provesOutcome()
-                        ? error
-                        : new OutcomeUnknownException(unknownOutcome));
+    /** Fails the call; without an error, because the client is closed. */
+    private void fail(@Nullable Failure error) {
+        result.completeExceptionally(request.exception(error, unknownOutcome));
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.kv.client;
+package io.quorate.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,7 @@ class SequenceNumbersTest {
 
     @Test
     void numbersStayWithinTheWindowOfASession() {
-        SequenceNumbers numbers = new SequenceNumbers();
+        SequenceNumbers numbers = new SequenceNumbers(1024);
         List<CompletableFuture<Long>> given = new ArrayList<>();
         for (int i = 0; i < 1026; i++) {
             given.add(numbers.next());

@@ -1,6 +1,5 @@
-package io.quorate.kv.client;
+package io.quorate.calls;
 
-import io.quorate.kv.SessionCall;
 import java.util.ArrayDeque;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -10,18 +9,23 @@ import org.jspecify.annotations.Nullable;
  * Assigns sequence numbers to the commands of one session, and keeps the unfinished ones within the
  * window that the servers allow. Thread-safe.
  */
-final class SequenceNumbers {
+public final class SequenceNumbers {
 
+    private final int windowSize;
     private final TreeSet<Long> open = new TreeSet<>();
     private final ArrayDeque<CompletableFuture<Long>> queue = new ArrayDeque<>();
     private long last;
     private boolean assigning;
 
     /**
-     * Completes with the next sequence number, as soon as that is at most {@code
-     * SessionCall.SEQUENCES_OPEN_MAX} above {@link #acknowledged}.
+     * @param windowSize how far a number may be above {@link #acknowledged}
      */
-    CompletableFuture<Long> next() {
+    public SequenceNumbers(int windowSize) {
+        this.windowSize = windowSize;
+    }
+
+    /** Completes with the next sequence number, as soon as that is within the window. */
+    public CompletableFuture<Long> next() {
         CompletableFuture<Long> number = new CompletableFuture<>();
         synchronized (this) {
             queue.add(number);
@@ -31,7 +35,7 @@ final class SequenceNumbers {
     }
 
     /** Records that the command with this number will not be sent again. */
-    void end(long number) {
+    public void end(long number) {
         synchronized (this) {
             open.remove(number);
         }
@@ -39,7 +43,7 @@ final class SequenceNumbers {
     }
 
     /** The highest number up to which no command will be sent again. */
-    synchronized long acknowledged() {
+    public synchronized long acknowledged() {
         return open.isEmpty() ? last : open.first() - 1;
     }
 
@@ -58,7 +62,7 @@ final class SequenceNumbers {
             @Nullable CompletableFuture<Long> first;
             long number;
             synchronized (this) {
-                boolean free = last - acknowledged() < SessionCall.SEQUENCES_OPEN_MAX;
+                boolean free = last - acknowledged() < windowSize;
                 first = free ? queue.poll() : null;
                 if (first == null) {
                     assigning = false;

@@ -1,4 +1,4 @@
-package io.quorate.kv.grpc;
+package io.quorate.client.channel;
 
 import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
@@ -9,7 +9,7 @@ import io.grpc.ProxiedSocketAddress;
 import io.grpc.StatusOr;
 import io.quorate.api.HostPort;
 import io.quorate.api.support.HostLookups;
-import io.quorate.kv.protocol.KvProtocol;
+import io.quorate.calls.Endpoints;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Hands an endpoint to the {@link RacingBalancer}, which looks up its host, or else the proxy to
  * use for it. Unlike gRPC's DNS resolver, it accepts every name, such as {@code my_db}.
  */
-final class HostResolver extends NameResolver {
+public final class HostResolver extends NameResolver {
 
     /**
      * Work that may block, and that runs before each resolution, which follows a lost connection.
@@ -59,8 +59,8 @@ final class HostResolver extends NameResolver {
      * @throws IllegalArgumentException if it is not {@code host:port}, or its host contains
      *     characters that no host name can have
      */
-    static String target(String endpoint) {
-        HostPort node = KvProtocol.endpoint(endpoint);
+    public static String target(String endpoint) {
+        HostPort node = Endpoints.parse(endpoint);
         try {
             return new URI(SCHEME, "", "/" + node, null, null).toASCIIString();
         } catch (URISyntaxException e) {
@@ -165,7 +165,7 @@ final class HostResolver extends NameResolver {
         @Override
         public @Nullable NameResolver newNameResolver(URI target, Args args) {
             return target.getScheme().equals(SCHEME)
-                    ? new HostResolver(KvProtocol.endpoint(target.getPath().substring(1)), args)
+                    ? new HostResolver(Endpoints.parse(target.getPath().substring(1)), args)
                     : null;
         }
     }

@@ -1,4 +1,4 @@
-package io.quorate.kv.grpc;
+package io.quorate.client.channel;
 
 import io.grpc.Attributes;
 import io.grpc.ConnectivityState;

@@ -1,7 +1,7 @@
-package io.quorate.kv.client;
+package io.quorate.calls;
 
 /** What a call does if it cannot know whether one of its attempts took effect. */
-enum OnUnknownOutcome {
+public enum OnUnknownOutcome {
     /** The call is a read, so no attempt has an effect. It is retried. */
     IGNORE,
     /** The call is a write that a retry could apply twice. It fails. */

@@ -1,4 +1,4 @@
-package io.quorate.kv.grpc;
+package io.quorate.client.channel;
 
 import io.grpc.Attributes;
 import io.grpc.ClientStreamTracer;
@@ -9,11 +9,11 @@ import io.grpc.Metadata;
  * sent once the call has a connection: it then sits in buffers from which it cannot be withdrawn,
  * and gRPC does not report when it leaves them.
  */
-final class SentTracer extends ClientStreamTracer.Factory {
+public final class SentTracer extends ClientStreamTracer.Factory {
 
     private volatile boolean sent;
 
-    boolean isSent() {
+    public boolean isSent() {
         return sent;
     }
 

@@ -1,0 +1,21 @@
+/** The client of an application's replicas, for processes that hold no replica themselves. */
+// The modules that it exports to are compiled later.
+@SuppressWarnings({"module", "exports"})
+module io.quorate.client {
+    requires transitive io.quorate.api;
+    requires io.quorate.admin.protocol;
+    requires io.quorate.calls;
+    requires io.grpc;
+    requires io.grpc.netty;
+    requires io.netty.common;
+    requires io.netty.handler;
+    requires io.netty.transport;
+    requires static transitive org.jspecify;
+
+    // gRPC's jars are automatic modules, which cannot declare that they need these.
+    requires com.google.common;
+    requires io.netty.codec.http2;
+
+    exports io.quorate.client.channel to
+            io.quorate.kv.grpc;
+}
