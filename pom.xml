@@ -1196,6 +1196,7 @@
                 <include>io/quorate/runtime/generation/*.java</include>
                 <include>io/quorate/runtime/host/*.java</include>
                 <include>io/quorate/runtime/node/*.java</include>
+                <include>io/quorate/runtime/platform/*.java</include>
                 <include>io/quorate/runtime/repair/*.java</include>
                 <include>io/quorate/runtime/restore/*.java</include>
                 <include>io/quorate/runtime/session/*.java</include>

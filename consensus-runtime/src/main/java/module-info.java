@@ -11,6 +11,7 @@ module io.quorate.runtime {
     exports io.quorate.runtime.generation;
     exports io.quorate.runtime.host;
     exports io.quorate.runtime.node;
+    exports io.quorate.runtime.platform;
     exports io.quorate.runtime.repair;
     exports io.quorate.runtime.restore;
     exports io.quorate.runtime.session;

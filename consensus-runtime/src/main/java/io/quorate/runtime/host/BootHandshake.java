@@ -13,7 +13,6 @@ import io.quorate.api.Storage;
 import io.quorate.runtime.host.Counters.Count;
 import io.quorate.runtime.host.HostMessages.Introduction;
 import io.quorate.runtime.host.HostMessages.IntroductionAck;
-import io.quorate.runtime.host.KnownBoots.Boot;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -131,7 +131,15 @@ final class CoreLoop<M> implements Loop<M> {
                         hasLeases);
         this.snapshots =
                 new Snapshots<>(
-                        context, spec.codec(), lanes, core, effects, pipeline, outbox, this);
+                        context,
+                        spec.codec(),
+                        lanes,
+                        core,
+                        effects,
+                        pipeline,
+                        outbox,
+                        this,
+                        NodeBudget.of(context).forSnapshots());
         this.firstSnapshot =
                 new FirstSnapshot(
                         InitialData.of(context.stateMachine()).orElse(null),

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * closed replica away from it.
  *
  * <p>Invariant: once {@link #close} has returned, no call begins, and a running one passes no
- * {@link CommandBoundary}. Until that call returns, it is among the {@link UnfinishedCalls}.
+ * {@link CommandBoundary}. Until that call returns, it is among the {@link AbandonedCalls}.
  */
 final class GuardedStateMachine implements StateMachine, InitialData.Source {
 
@@ -47,7 +47,7 @@ final class GuardedStateMachine implements StateMachine, InitialData.Source {
     // The following fields are guarded by this.
     private @Nullable Thread caller;
     private long closedNanos;
-    private UnfinishedCalls.@Nullable Key unfinished;
+    private AbandonedCalls.@Nullable Key unfinished;
 
     GuardedStateMachine(EngineContext context) {
         this.context = context;
@@ -143,7 +143,7 @@ final class GuardedStateMachine implements StateMachine, InitialData.Source {
     private synchronized void leave() {
         caller = null;
         if (unfinished != null) {
-            UnfinishedCalls.remove(unfinished, Thread.currentThread());
+            AbandonedCalls.remove(unfinished, Thread.currentThread());
         }
         if (isClosed) {
             notifyAll();
@@ -197,8 +197,8 @@ final class GuardedStateMachine implements StateMachine, InitialData.Source {
         awaitReturn(closedNanos + CLOSE_NANOS);
         Thread running = caller;
         if (running != null) {
-            unfinished = new UnfinishedCalls.Key(context.storage().incarnation(), context.group());
-            UnfinishedCalls.add(unfinished, running);
+            unfinished = new AbandonedCalls.Key(context.storage().incarnation(), context.group());
+            AbandonedCalls.add(unfinished, running);
             LOG.warn(
                     "node {} closes group {} during a call of its state machine; the group cannot be opened until that call returns",
                     context.self(),

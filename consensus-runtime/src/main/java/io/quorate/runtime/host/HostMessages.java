@@ -3,7 +3,6 @@ package io.quorate.runtime.host;
 import io.quorate.api.Bytes;
 import io.quorate.api.Envelope;
 import io.quorate.api.SnapshotInfo;
-import io.quorate.runtime.host.KnownBoots.Boot;
 import io.quorate.runtime.support.Checksums;
 import io.quorate.runtime.transfer.SnapshotChunk;
 import java.nio.BufferUnderflowException;
@@ -182,7 +181,7 @@ final class HostMessages {
     static Bytes introduction(Introduction introduction) {
         ByteBuffer out = ByteBuffer.allocate(INTRODUCTION_BYTES);
         introduction.boot().writeTo(out);
-        KnownBoots.write(out, introduction.continued());
+        Boot.writeId(out, introduction.continued());
         return Bytes.wrap(out.array());
     }
 
@@ -191,12 +190,12 @@ final class HostMessages {
             throw new IllegalArgumentException("an introduction of " + bytes.size() + " bytes");
         }
         ByteBuffer in = bytes.asByteBuffer();
-        return new Introduction(Boot.readFrom(in), KnownBoots.read(in));
+        return new Introduction(Boot.readFrom(in), Boot.readId(in));
     }
 
     static Bytes ack(IntroductionAck ack) {
         ByteBuffer out = ByteBuffer.allocate(INTRODUCTION_BYTES);
-        KnownBoots.write(out, ack.introduced());
+        Boot.writeId(out, ack.introduced());
         ack.known().writeTo(out);
         return Bytes.wrap(out.array());
     }
@@ -206,7 +205,7 @@ final class HostMessages {
             throw new IllegalArgumentException("a recall of " + bytes.size() + " bytes");
         }
         ByteBuffer in = bytes.asByteBuffer();
-        return new IntroductionAck(KnownBoots.read(in), Boot.readFrom(in));
+        return new IntroductionAck(Boot.readId(in), Boot.readFrom(in));
     }
 
     static Bytes position(long position) {

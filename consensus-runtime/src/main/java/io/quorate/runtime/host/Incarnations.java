@@ -6,7 +6,6 @@ import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Storage;
-import io.quorate.runtime.host.KnownBoots.Boot;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;

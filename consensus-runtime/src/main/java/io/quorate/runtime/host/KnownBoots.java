@@ -24,65 +24,10 @@ final class KnownBoots {
     /** How many of its own most recent boot IDs a node remembers. */
     static final int OWN_MAX = 4_096;
 
-    /**
-     * How many low bits of a boot number count the boots. The higher bits hold the log position at
-     * which this storage replaced the node's lost one, so the boot numbers of a replacement are
-     * higher than those of the storage that it replaced.
-     */
-    private static final int COUNT_BITS = 20;
-
     private static final int VERSION = 1;
     private static final int FIXED_BYTES = 2 + Long.BYTES + 3 * Integer.BYTES;
     private static final int OPENING_BYTES = 2 * Long.BYTES;
     private static final int PEER_BYTES = Integer.BYTES + Boot.BYTES;
-
-    /**
-     * One run of a node, from one opening of its storage to the next.
-     *
-     * @param incarnation the ID that the storage received when it was created
-     * @param number the number of this boot, see {@link #COUNT_BITS}
-     * @param opening the boot ID, see {@link io.quorate.api.Storage#opening}
-     * @param lsn the last record that the node has reported as durable
-     */
-    record Boot(UUID incarnation, long number, UUID opening, long lsn) {
-
-        static final int BYTES = 2 * OPENING_BYTES + 2 * Long.BYTES;
-
-        Boot withLsn(long newLsn) {
-            return newLsn > lsn ? new Boot(incarnation, number, opening, newLsn) : this;
-        }
-
-        boolean isReplacement() {
-            return number >> COUNT_BITS > 0;
-        }
-
-        void writeTo(ByteBuffer out) {
-            write(out, incarnation);
-            out.putLong(number);
-            write(out, opening);
-            out.putLong(lsn);
-        }
-
-        static Boot readFrom(ByteBuffer in) {
-            UUID incarnation = read(in);
-            long number = in.getLong();
-            UUID opening = read(in);
-            return new Boot(incarnation, number, opening, in.getLong());
-        }
-
-        @Override
-        public String toString() {
-            return "incarnation "
-                    + incarnation
-                    + ", opened "
-                    + number % (1L << COUNT_BITS)
-                    + " times, last as "
-                    + opening
-                    + ", with "
-                    + lsn
-                    + " records";
-        }
-    }
 
     /** This node's most recent boot IDs, newest last. */
     private final List<UUID> openings = new ArrayList<>();
@@ -98,7 +43,7 @@ final class KnownBoots {
      */
     static KnownBoots replacingAt(long position) {
         KnownBoots boots = new KnownBoots();
-        boots.bootCount = Math.multiplyExact(position, 1L << COUNT_BITS);
+        boots.bootCount = Math.multiplyExact(position, 1L << Boot.COUNT_BITS);
         // The leader has admitted this replacement storage, so the node need not wait for half of
         // the members to acknowledge it before it sends protocol messages.
         boots.established = true;
@@ -110,7 +55,7 @@ final class KnownBoots {
      * present incarnation has replaced.
      */
     boolean hasReplaced(Boot boot) {
-        return boot.number() >> COUNT_BITS < bootCount >> COUNT_BITS;
+        return boot.number() >> Boot.COUNT_BITS < bootCount >> Boot.COUNT_BITS;
     }
 
     /** The number of the current boot. */
@@ -176,7 +121,7 @@ final class KnownBoots {
     Incarnations.Known summary() {
         Map<NodeId, UUID> incarnations = new TreeMap<>();
         peers.forEach((peer, boot) -> incarnations.put(peer, boot.incarnation()));
-        return new Incarnations.Known(incarnations, established, bootCount >> COUNT_BITS > 0);
+        return new Incarnations.Known(incarnations, established, bootCount >> Boot.COUNT_BITS > 0);
     }
 
     Bytes encode() {
@@ -185,7 +130,7 @@ final class KnownBoots {
         out.put((byte) VERSION).put((byte) (established ? 1 : 0)).putLong(bootCount);
         out.putInt(detectedBy == null ? 0 : detectedBy.value());
         out.putInt(openings.size());
-        openings.forEach(opening -> write(out, opening));
+        openings.forEach(opening -> Boot.writeId(out, opening));
         out.putInt(peers.size());
         for (Map.Entry<NodeId, Boot> peer : peers.entrySet()) {
             out.putInt(peer.getKey().value());
@@ -225,7 +170,7 @@ final class KnownBoots {
         int detectedBy = in.getInt();
         read.detectedBy = detectedBy == 0 ? null : NodeId.of(detectedBy);
         for (int left = in.getInt(); left > 0; left--) {
-            read.openings.add(read(in));
+            read.openings.add(Boot.readId(in));
         }
         for (int left = in.getInt(); left > 0; left--) {
             NodeId peer = NodeId.of(in.getInt());
@@ -235,13 +180,5 @@ final class KnownBoots {
             throw new IllegalArgumentException("its numbers do not fit together");
         }
         return read;
-    }
-
-    static void write(ByteBuffer out, UUID id) {
-        out.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
-    }
-
-    static UUID read(ByteBuffer in) {
-        return new UUID(in.getLong(), in.getLong());
     }
 }

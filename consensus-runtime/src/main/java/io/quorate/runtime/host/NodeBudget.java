@@ -88,15 +88,11 @@ public final class NodeBudget {
                 : new Progress(kind, snapshotWork, digestWork);
     }
 
-    Permits.Holder toTakeSnapshots() {
-        return taking.new Holder();
-    }
-
-    Permits.Holder toReceiveSnapshots() {
-        return receiving.new Holder();
-    }
-
-    Permits.Holder toSendSnapshots() {
-        return sending.new Holder();
+    SnapshotBudget forSnapshots() {
+        return new SnapshotBudget(
+                taking.new Holder(),
+                receiving.new Holder(),
+                sending.new Holder(),
+                newProgress(OperationProgress.Kind.SNAPSHOT));
     }
 }

@@ -1,17 +1,16 @@
 package io.quorate.runtime.host;
 
 /**
- * The end of a simulated process in the middle of a task. It is the one failure that the host does
- * not catch: after a crash no code may run, not even a failure handler. Internal.
+ * The {@linkplain io.quorate.runtime.platform.ProcessCrash end of a simulated process}. Internal.
  *
  * @hidden
  * @serial exclude
  */
-public class ProcessCrash extends Error {
+public class ProcessCrash extends io.quorate.runtime.platform.ProcessCrash {
 
     private static final long serialVersionUID = 1L;
 
     protected ProcessCrash(String message) {
-        super(message, null, false, false);
+        super(message);
     }
 }

@@ -82,7 +82,8 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
             EffectBatch<M> effects,
             ApplyPipeline pipeline,
             Outbox<M> outbox,
-            Loop<M> loop) {
+            Loop<M> loop,
+            SnapshotBudget budget) {
         this.context = context;
         this.codec = codec;
         this.core = core;
@@ -90,17 +91,17 @@ final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.Host {
         this.pipeline = pipeline;
         this.loop = loop;
         this.store = context.storage().snapshots(context.group());
-        NodeBudget budget = NodeBudget.of(context);
-        this.receiving = budget.toReceiveSnapshots();
-        this.sending = budget.toSendSnapshots();
+
+        this.receiving = budget.receiving();
+        this.sending = budget.sending();
         this.taker =
                 new SnapshotTaker(
                         context.stateMachine(),
                         store,
                         lanes,
                         this,
-                        budget.toTakeSnapshots(),
-                        budget.newProgress(OperationProgress.Kind.SNAPSHOT));
+                        budget.taking(),
+                        budget.progress());
         this.sender = new SnapshotSender<>(store, lanes, outbox, context, loop, sending);
         this.turns =
                 new SnapshotTurns(

@@ -2,9 +2,6 @@ package io.quorate.runtime.host;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Storage;
-import java.util.Map;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The replicas of this process that were closed during a call of their state machine, until that
@@ -13,27 +10,14 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class UnfinishedCalls {
 
-    /** Identifies a replica across its starts. */
-    record Key(UUID incarnation, int group) {}
-
-    private static final Map<Key, Thread> CALLERS = new ConcurrentHashMap<>();
-
     private UnfinishedCalls() {}
-
-    static void add(Key replica, Thread caller) {
-        CALLERS.put(replica, caller);
-    }
-
-    static void remove(Key replica, Thread caller) {
-        CALLERS.remove(replica, caller);
-    }
 
     /**
      * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if an earlier
      *     state machine of this group on this storage still runs
      */
     public static void requireNone(Storage storage, int group) {
-        Thread caller = CALLERS.get(new Key(storage.incarnation(), group));
+        Thread caller = AbandonedCalls.callerOf(storage, group).orElse(null);
         if (caller != null) {
             throw new ConsensusError.Invalid(
                             "group "

@@ -102,7 +102,7 @@ public final class DamagedStorage implements Holdings, DamagedLogs, AutoCloseabl
                 new DamagedStorage(
                         disk,
                         manifest,
-                        new RedundantFiles(disk, formats, unused -> {}),
+                        new RedundantFiles(disk, formats::byLog, unused -> {}),
                         WalStorageProvider.segmentBytes(context.settings()));
         try {
             storage.read();

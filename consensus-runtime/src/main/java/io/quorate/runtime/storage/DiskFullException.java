@@ -3,16 +3,15 @@ package io.quorate.runtime.storage;
 import java.io.IOException;
 
 /**
- * A write failed because the disk is full, the quota is used up, or the process cannot open another
- * file. None of its bytes are durable, and no other data was lost. The write can be retried later,
- * in a new file.
+ * What a {@link Disk} throws when it {@linkplain io.quorate.runtime.platform.DiskFullException is
+ * full}.
  */
-public final class DiskFullException extends IOException {
+public final class DiskFullException extends io.quorate.runtime.platform.DiskFullException {
 
     private static final long serialVersionUID = 1L;
 
     public DiskFullException(String message) {
-        super(message);
+        super(message, null);
     }
 
     DiskFullException(String message, IOException cause) {

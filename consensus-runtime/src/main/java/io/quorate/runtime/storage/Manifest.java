@@ -34,6 +34,11 @@ record Manifest(
 
     static final String NAME = "manifest";
 
+    /** What a log of many groups has in place of an engine's name. */
+    static final String SHARED_OWNER = "many-groups";
+
+    static final int KIND_BITS = 4;
+
     private static final long MAGIC = 0x004d_5754_4152_4f51L;
     private static final int GROUP_BYTES = Integer.BYTES + Long.BYTES;
     private static final int BYTES_MAX = 16 << 20;
@@ -56,9 +61,14 @@ record Manifest(
         return new Manifest(identity, 1, 0, new TreeMap<>());
     }
 
-    /** Whether this is the log of a {@link SharedStorage}. */
+    /** The low bits of a shared log's number, which identify the engine that writes it. */
+    static int kindOf(int log) {
+        return log & ((1 << KIND_BITS) - 1);
+    }
+
+    /** Whether many groups share this log. */
     boolean isShared() {
-        return identity.engine().equals(SharedStorage.OWNER);
+        return identity.engine().equals(SHARED_OWNER);
     }
 
     boolean contains(long segment) {

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
@@ -28,6 +29,11 @@ import java.util.function.Predicate;
  */
 final class RedundantFiles implements Redundancy {
 
+    /** The format of each log that is still needed, from the storage's owner and its notes. */
+    interface FormatSource {
+        SortedMap<Integer, LogFormat> byLog(String owner, IntFunction<Optional<Bytes>> notes);
+    }
+
     /**
      * In a log whose format is not known yet, a record up to this size is copied whole as its
      * outline (normally the record without its commands). A larger record gets an empty outline.
@@ -35,7 +41,7 @@ final class RedundantFiles implements Redundancy {
     private static final int VERBATIM_BYTES_MAX = 64;
 
     private final Disk disk;
-    private final LogFormats source;
+    private final FormatSource source;
     private final MetadataCopies copies;
     private final SnapshotHeaders headers;
     private final OutlineFiles outlines;
@@ -58,7 +64,7 @@ final class RedundantFiles implements Redundancy {
     /**
      * @param repaired receives a message for each file that is restored from its copy
      */
-    RedundantFiles(Disk disk, LogFormats source, Consumer<String> repaired) {
+    RedundantFiles(Disk disk, FormatSource source, Consumer<String> repaired) {
         this.disk = disk;
         this.source = source;
         this.copies = new MetadataCopies(disk, repaired);
@@ -205,7 +211,7 @@ final class RedundantFiles implements Redundancy {
 
     /** The outline of a record; empty if it has none. */
     Bytes outline(int group, Bytes record) {
-        LogFormat format = formats.get(isShared ? SharedStorage.kindOf(group) : group);
+        LogFormat format = formats.get(isShared ? Manifest.kindOf(group) : group);
         if (format != null) {
             return format.outline(record);
         }

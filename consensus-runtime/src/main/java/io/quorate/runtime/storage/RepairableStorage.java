@@ -47,7 +47,7 @@ public final class RepairableStorage implements Holdings {
             FileDisk files = FileDisk.in(context.directory());
             DirectoryLock lock = DirectoryLock.acquire(files.directory());
             Disk disk = new RereadingDisk(files);
-            RedundantFiles redundancy = new RedundantFiles(disk, formats, repaired);
+            RedundantFiles redundancy = new RedundantFiles(disk, formats::byLog, repaired);
             return new RepairableStorage(
                     disk, WalStorageProvider.open(disk, context, redundancy, lock), redundancy);
         } catch (IOException e) {
@@ -67,7 +67,7 @@ public final class RepairableStorage implements Holdings {
             LogFormats formats,
             Consumer<String> repaired) {
         Disk disk = new RereadingDisk(files);
-        RedundantFiles redundancy = new RedundantFiles(disk, formats, repaired);
+        RedundantFiles redundancy = new RedundantFiles(disk, formats::byLog, repaired);
         WalLanes lanes = WalLanes.of(lane);
         return new RepairableStorage(
                 disk,

@@ -35,7 +35,7 @@ public final class SharedStorage implements AutoCloseable {
      * builds, which cannot read records that were moved between segments, do not know this name,
      * and so refuse the storage.
      */
-    public static final String OWNER = "many-groups";
+    public static final String OWNER = Manifest.SHARED_OWNER;
 
     /**
      * The number of the catalog: the log in which the node lists its groups. The redundant copies
@@ -44,7 +44,7 @@ public final class SharedStorage implements AutoCloseable {
      */
     public static final int CATALOG = 0;
 
-    private static final int KIND_BITS = 4;
+    private static final int KIND_BITS = Manifest.KIND_BITS;
 
     /**
      * A placeholder for a log that does not exist. It stays empty, because its {@linkplain #kindOf
@@ -114,7 +114,7 @@ public final class SharedStorage implements AutoCloseable {
      * kind is the log's key in {@link #formats}.
      */
     public static int kindOf(int log) {
-        return log & (KINDS_MAX - 1);
+        return Manifest.kindOf(log);
     }
 
     /**

@@ -36,7 +36,7 @@ final class SnapshotRoom {
     void require(long moreBytes) throws DiskFullException {
         long spare = bytes();
         if (moreBytes > spare) {
-            throw new DiskFullException(
+            throw disk.full(
                     disk.description()
                             + " has space for "
                             + spare

@@ -11,7 +11,6 @@ import io.quorate.api.Envelope;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.host.HostMessages.Introduction;
 import io.quorate.runtime.host.HostMessages.IntroductionAck;
-import io.quorate.runtime.host.KnownBoots.Boot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

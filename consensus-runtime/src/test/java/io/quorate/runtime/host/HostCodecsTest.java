@@ -17,7 +17,6 @@ import io.quorate.runtime.host.HostMessages.Fetch;
 import io.quorate.runtime.host.HostMessages.Introduction;
 import io.quorate.runtime.host.HostMessages.IntroductionAck;
 import io.quorate.runtime.host.HostMessages.Offer;
-import io.quorate.runtime.host.KnownBoots.Boot;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;

@@ -23,7 +23,6 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
 import io.quorate.runtime.MessageCodec;
-import io.quorate.runtime.host.KnownBoots.Boot;
 import io.quorate.runtime.storage.MemoryStorageProvider;
 import java.nio.file.Path;
 import java.time.Duration;

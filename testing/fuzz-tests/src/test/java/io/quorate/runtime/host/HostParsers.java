@@ -13,7 +13,7 @@ import io.quorate.fuzz.Parts;
 /** The messages between hosts, and the boots that a host remembers. */
 public final class HostParsers {
 
-    private static final KnownBoots.Boot BOOT = new KnownBoots.Boot(ID, 1, ID, 2);
+    private static final Boot BOOT = new Boot(ID, 1, ID, 2);
 
     private HostParsers() {}
 
