@@ -11,7 +11,8 @@
  *
  * <ul>
  *   <li>An engine: {@code core} has building blocks for cores, {@code host} runs a core, and {@code
- *       storage} has the log and the snapshots.
+ *       storage} has the log and the snapshots. {@code platform} has the contracts of their threads
+ *       and disks.
  *   <li>A replica: {@code group} assembles it, {@code session} implements {@code submit}, {@code
  *       admission} refuses an overload, {@code generation} changes its engine, and {@code replica}
  *       connects it to the API.

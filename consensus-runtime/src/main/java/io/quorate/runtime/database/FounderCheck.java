@@ -89,7 +89,9 @@ final class FounderCheck {
         return concern.stream().toList();
     }
 
-    /** As {@link io.quorate.runtime.host.InitialData#confirm}. May be called on any thread. */
+    /**
+     * As {@link io.quorate.runtime.host.apply.InitialData#confirm}. May be called on any thread.
+     */
     CompletionStage<Void> confirm() {
         founder.data.ifPresentOrElse(
                 own -> lanes.loop(() -> begin(own)), () -> confirmed.complete(null));

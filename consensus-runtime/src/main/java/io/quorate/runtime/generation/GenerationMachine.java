@@ -7,7 +7,7 @@ import io.quorate.api.Decision;
 import io.quorate.api.Membership;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
-import io.quorate.runtime.host.InitialData;
+import io.quorate.runtime.host.apply.InitialData;
 import io.quorate.runtime.support.StateWithCommands;
 import java.io.IOException;
 import java.io.InputStream;

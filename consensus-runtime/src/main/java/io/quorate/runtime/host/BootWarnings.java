@@ -2,6 +2,7 @@ package io.quorate.runtime.host;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.host.link.Boot;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

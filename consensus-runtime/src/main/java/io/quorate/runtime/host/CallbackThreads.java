@@ -4,6 +4,8 @@ import io.quorate.api.ApplicationCode;
 import io.quorate.api.Callbacks;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineListener;
+import io.quorate.runtime.host.thread.CallbackLane;
+import io.quorate.runtime.host.thread.CallbackPool;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -19,7 +19,30 @@ import io.quorate.api.support.ApplyCost;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.ProtocolCore;
-import io.quorate.runtime.host.Counters.Count;
+import io.quorate.runtime.host.apply.ApplyPace;
+import io.quorate.runtime.host.apply.ApplyPipeline;
+import io.quorate.runtime.host.apply.GuardedStateMachine;
+import io.quorate.runtime.host.apply.InitialData;
+import io.quorate.runtime.host.apply.PendingProposal;
+import io.quorate.runtime.host.link.FailOver;
+import io.quorate.runtime.host.link.HostMessages;
+import io.quorate.runtime.host.link.LivenessProbes;
+import io.quorate.runtime.host.link.Outbox;
+import io.quorate.runtime.host.link.PeerGate;
+import io.quorate.runtime.host.loop.Counters;
+import io.quorate.runtime.host.loop.Counters.Count;
+import io.quorate.runtime.host.loop.EffectBatch;
+import io.quorate.runtime.host.loop.HostedLog;
+import io.quorate.runtime.host.loop.Loop;
+import io.quorate.runtime.host.loop.LoopWork;
+import io.quorate.runtime.host.loop.Mailbox;
+import io.quorate.runtime.host.loop.Sleep;
+import io.quorate.runtime.host.loop.Ticks;
+import io.quorate.runtime.host.request.OpenRequests;
+import io.quorate.runtime.host.request.ProposalBatch;
+import io.quorate.runtime.host.snapshot.FirstSnapshot;
+import io.quorate.runtime.host.snapshot.Snapshots;
+import io.quorate.runtime.support.Attempt;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -451,7 +474,7 @@ final class CoreLoop<M> implements Loop<M> {
         step(new Input.Applied<>(position));
     }
 
-    /** Lets the next proposals {@link Linger}. Called on the apply lane. */
+    /** Lets the next proposals {@code Linger}. Called on the apply lane. */
     private void beforeResults(PendingProposal newest, int count) {
         // Virtual callers take no time, and the timers of a node with many groups are too coarse.
         if (lanes.hasThreads() && context.host().isEmpty()) {

@@ -2,6 +2,8 @@ package io.quorate.runtime.host;
 
 import io.quorate.api.EngineEvent;
 import io.quorate.runtime.Effects;
+import io.quorate.runtime.host.link.PeerGate;
+import io.quorate.runtime.host.loop.HostedLog;
 import io.quorate.runtime.support.SyncWatch;
 
 /**

@@ -2,6 +2,9 @@ package io.quorate.runtime.host;
 
 import io.quorate.runtime.Input;
 import io.quorate.runtime.ProtocolCore;
+import io.quorate.runtime.host.loop.EffectBatch;
+import io.quorate.runtime.host.loop.Loop;
+import io.quorate.runtime.host.request.OpenRequests;
 
 /**
  * Delivers ticks to a core at once, without waiting for their time to pass, so that its election

@@ -6,6 +6,8 @@ import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Storage;
+import io.quorate.runtime.host.link.Boot;
+import io.quorate.runtime.host.link.HostMessages;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;

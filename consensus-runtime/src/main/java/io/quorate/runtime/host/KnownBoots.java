@@ -3,6 +3,7 @@ package io.quorate.runtime.host;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.host.link.Boot;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

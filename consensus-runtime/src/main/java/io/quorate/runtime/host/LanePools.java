@@ -1,6 +1,8 @@
 package io.quorate.runtime.host;
 
 import io.quorate.api.support.ThreadSet;
+import io.quorate.runtime.host.thread.SerialLane;
+import io.quorate.runtime.host.thread.WorkerPool;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

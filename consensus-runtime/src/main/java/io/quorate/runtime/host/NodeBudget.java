@@ -3,6 +3,8 @@ package io.quorate.runtime.host;
 import io.quorate.api.EngineContext;
 import io.quorate.api.OperationProgress;
 import io.quorate.api.Progress;
+import io.quorate.runtime.host.snapshot.Permits;
+import io.quorate.runtime.host.snapshot.SnapshotBudget;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 

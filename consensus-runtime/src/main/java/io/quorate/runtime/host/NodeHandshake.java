@@ -5,6 +5,8 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineContext;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.host.loop.Counters;
+import io.quorate.runtime.host.loop.Supervisor;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;

@@ -8,6 +8,7 @@ import io.quorate.api.Transport;
 import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.Input;
+import io.quorate.runtime.host.loop.Loop;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,6 @@
 package io.quorate.runtime.host;
 
+import io.quorate.runtime.support.Attempt;
 import io.quorate.runtime.support.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -11,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The production {@link Lanes}, with one thread for each lane. */
-final class ThreadLanes implements Lanes {
+public final class ThreadLanes implements Lanes {
 
     private static final Logger LOG = LoggerFactory.getLogger(ThreadLanes.class);
     private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -24,7 +25,7 @@ final class ThreadLanes implements Lanes {
     private volatile @Nullable Thread applyThread;
     private volatile boolean closed;
 
-    ThreadLanes(String name) {
+    public ThreadLanes(String name) {
         loop =
                 new ScheduledThreadPoolExecutor(
                         1,

@@ -2,6 +2,7 @@ package io.quorate.runtime.host;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Storage;
+import io.quorate.runtime.host.apply.AbandonedCalls;
 
 /**
  * The replicas of this process that were closed during a call of their state machine, until that

@@ -12,7 +12,7 @@
  *   <li>At its peers: {@code RepairSource} answers.
  *   <li>Between them: {@link RepairLink}, {@code RepairMessage}, {@code RepairCodec}.
  *   <li>Finding damage while a node runs: {@link Scrubber} schedules the checks, such as {@code
- *       storage.LogScrub}.
+ *       damage.LogScrub}.
  * </ul>
  */
 @NullMarked

@@ -3,6 +3,8 @@ package io.quorate.runtime.storage;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
+import io.quorate.runtime.storage.memory.MemoryContents;
+import io.quorate.runtime.storage.memory.MemoryStorage;
 import java.nio.file.Path;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A copy-on-write view of a directory, for opening a storage without modifying it, as in a dry run
  * of a node's start. Writes are kept in memory and never reach the underlying files.
  */
-final class OverlayDisk implements Disk {
+public final class OverlayDisk implements Disk {
 
     private static final int PAGE = 4096;
     private static final byte[] ZEROS = new byte[PAGE];
@@ -24,7 +24,7 @@ final class OverlayDisk implements Disk {
     private final TreeMap<String, Content> files = new TreeMap<>();
     private final List<DiskFile> opened = new ArrayList<>();
 
-    OverlayDisk(ReadOnlyDisk below) throws IOException {
+    public OverlayDisk(ReadOnlyDisk below) throws IOException {
         this.below = below;
         for (String name : below.list()) {
             DiskFile file = below.open(name, false);

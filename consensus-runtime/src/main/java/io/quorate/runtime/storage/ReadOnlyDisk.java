@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** A read-only {@link Disk}: every method that would modify it throws. */
-final class ReadOnlyDisk implements Disk {
+public final class ReadOnlyDisk implements Disk {
 
     private final FileDisk disk;
 
     /**
      * @param directory an existing directory
      */
-    ReadOnlyDisk(Path directory) throws IOException {
+    public ReadOnlyDisk(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new NoSuchFileException(directory.toString());
         }

@@ -1,5 +1,6 @@
 package io.quorate.runtime.storage;
 
+import io.quorate.runtime.storage.file.UnreadableException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -17,17 +18,6 @@ import org.slf4j.LoggerFactory;
 record RereadingDisk(Disk disk) implements Disk {
 
     private static final Logger LOG = LoggerFactory.getLogger(RereadingDisk.class);
-
-    /**
-     * Like {@link DiskFile#read}, but returns 0 instead of throwing if the bytes are unreadable.
-     */
-    static int readUnlessDamaged(DiskFile file, long offset, ByteBuffer target) throws IOException {
-        try {
-            return file.read(offset, target);
-        } catch (UnreadableException e) {
-            return 0;
-        }
-    }
 
     @Override
     public DiskFile open(String name, boolean create) throws IOException {

@@ -2,18 +2,12 @@ package io.quorate.runtime.storage;
 
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
+import io.quorate.runtime.storage.snapshot.FileSnapshotStore;
 import io.quorate.runtime.support.StateFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.zip.CRC32C;
-import java.util.zip.CheckedOutputStream;
 
 /**
  * Internal: opens stored snapshots as their files.
@@ -45,28 +39,5 @@ public final class SnapshotFiles {
                 "",
                 List.of(new StateFiles.File(StateFiles.STREAM, version, in::transferTo)),
                 in);
-    }
-
-    /** The files of an acquired checkpoint, which the result releases. */
-    static StateFiles ofCheckpoint(FileSnapshotStore store, PublishedSnapshot snapshot)
-            throws IOException {
-        CheckpointIndex index = snapshot.index().orElseThrow();
-        Map<String, Path> paths = store.checkpointFiles().paths(index);
-        List<StateFiles.File> files = new ArrayList<>();
-        for (CheckpointIndex.Copy copy : index.copies()) {
-            Path path = Objects.requireNonNull(paths.get(copy.original()));
-            StateFiles.Content content =
-                    out -> {
-                        CRC32C crc = new CRC32C();
-                        long size = Files.copy(path, new CheckedOutputStream(out, crc));
-                        if (size != copy.size() || (int) crc.getValue() != copy.crc32c()) {
-                            throw new IOException(
-                                    store.foundDamaged(snapshot, path.toFile().getName()));
-                        }
-                    };
-            String version = copy.modifiedNanos() + " " + copy.size() + " " + copy.crc32c();
-            files.add(new StateFiles.File(copy.original(), version, content));
-        }
-        return new StateFiles(snapshot.info().position(), index.format(), files, snapshot::release);
     }
 }

@@ -9,6 +9,20 @@ import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.storage.file.Ballast;
+import io.quorate.runtime.storage.snapshot.FileSnapshotStore;
+import io.quorate.runtime.storage.snapshot.SnapshotStores;
+import io.quorate.runtime.storage.wal.CommitLane;
+import io.quorate.runtime.storage.wal.FolderWatch;
+import io.quorate.runtime.storage.wal.GroupLog;
+import io.quorate.runtime.storage.wal.GroupLogs;
+import io.quorate.runtime.storage.wal.LogMaintenance;
+import io.quorate.runtime.storage.wal.Manifest;
+import io.quorate.runtime.storage.wal.NoteFile;
+import io.quorate.runtime.storage.wal.Redundancy;
+import io.quorate.runtime.storage.wal.SegmentFiles;
+import io.quorate.runtime.storage.wal.WalLanes;
+import io.quorate.runtime.storage.wal.WalLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +46,7 @@ import java.util.function.LongConsumer;
  * append. Instead, the host that runs the core limits the pending work.
  *
  * <p>A segment is removed when no group needs a record in it. So a group that rarely writes retains
- * all segments since its oldest record, except in a {@link SharedStorage}, where {@link Relocation}
+ * all segments since its oldest record, except in a {@link SharedStorage}, where {@code Relocation}
  * copies such records to the end of the log.
  *
  * <p>A failed write or sync fails the storage permanently: listeners are notified, and every append

@@ -10,6 +10,7 @@ import io.quorate.api.EngineStatus.Health;
 import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.runtime.Input;
+import io.quorate.runtime.host.link.HostMessages;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.EngineEvent;
 import io.quorate.runtime.Input;
+import io.quorate.runtime.host.link.HostMessages;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -13,24 +13,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A state machine that is the list of all commands. */
-final class Journal implements StateMachine {
+public final class Journal implements StateMachine {
 
-    String content = "";
-    long position;
-    final List<Integer> batchSizes = new ArrayList<>();
+    public String content = "";
+    public long position;
+    public final List<Integer> batchSizes = new ArrayList<>();
     @Nullable Throwable broken;
-    int openSnapshots;
-    boolean restoreFails;
-    boolean lacksSpace;
-    Runnable beforeRestore = () -> {};
-    Runnable beforeCommand = () -> {};
+    public int openSnapshots;
+    public boolean restoreFails;
+    public boolean lacksSpace;
+    public Runnable beforeRestore = () -> {};
+    public Runnable beforeCommand = () -> {};
     Runnable beforeCapture = () -> {};
     Runnable beforeWrite = () -> {};
 
     /** What a test does to it between two batches. */
     Runnable afterApply = () -> {};
 
-    int padding;
+    public int padding;
 
     @Override
     public long lastApplied() {

@@ -24,7 +24,7 @@ public class ManualLanes implements Lanes {
     private boolean closed;
 
     /** Whether the tasks of the apply lane wait, as behind one that hangs. */
-    boolean isApplyHeld;
+    public boolean isApplyHeld;
 
     boolean hasThreads;
 
@@ -79,17 +79,17 @@ public class ManualLanes implements Lanes {
         background.clear();
     }
 
-    void runLoop() {
+    public void runLoop() {
         run(loop);
     }
 
-    void runApply() {
+    public void runApply() {
         if (!isApplyHeld) {
             run(apply);
         }
     }
 
-    void runBackground() {
+    public void runBackground() {
         run(background);
     }
 
@@ -103,7 +103,7 @@ public class ManualLanes implements Lanes {
     }
 
     /** Runs what can run while a large snapshot is written. */
-    void runAllButBackground() {
+    public void runAllButBackground() {
         while (!loop.isEmpty() || !(apply.isEmpty() || isApplyHeld) || !storage.isEmpty()) {
             runLoop();
             runApply();
@@ -132,7 +132,7 @@ public class ManualLanes implements Lanes {
     }
 
     /** Lets time pass while nothing runs: the node is held up. */
-    void skip(long nanos) {
+    public void skip(long nanos) {
         now += nanos;
     }
 }

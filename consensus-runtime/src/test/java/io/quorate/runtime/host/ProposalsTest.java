@@ -9,6 +9,8 @@ import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.runtime.Input;
+import io.quorate.runtime.host.link.HostMessages;
+import io.quorate.runtime.host.loop.Linger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -4,15 +4,15 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ProposalResult;
 
 /** Questions about outcomes. */
-final class Refusals {
+public final class Refusals {
 
     private Refusals() {}
 
-    static boolean isRefused(ProposalResult result) {
+    public static boolean isRefused(ProposalResult result) {
         return result instanceof ProposalResult.Refused;
     }
 
-    static boolean isUnknown(ProposalResult result) {
+    public static boolean isUnknown(ProposalResult result) {
         return result instanceof ProposalResult.Unknown;
     }
 

@@ -23,6 +23,8 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
 import io.quorate.runtime.MessageCodec;
+import io.quorate.runtime.host.link.Boot;
+import io.quorate.runtime.host.link.HostMessages;
 import io.quorate.runtime.storage.MemoryStorageProvider;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,11 +36,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** An engine around a {@link ScriptedCore}, with time, log and network in the hands of a test. */
-final class Rig implements AutoCloseable {
+public final class Rig implements AutoCloseable {
 
     static final ClusterId CLUSTER = new ClusterId("rig");
-    static final NodeId ONE = NodeId.of(1);
-    static final NodeId TWO = NodeId.of(2);
+    public static final NodeId ONE = NodeId.of(1);
+    public static final NodeId TWO = NodeId.of(2);
     static final UUID INCARNATION = new UUID(1, 1);
     static final UUID OPENING = new UUID(1, 2);
     static final Duration TICK = Duration.ofMillis(10);
@@ -47,11 +49,11 @@ final class Rig implements AutoCloseable {
     private static final Membership MEMBERS =
             Membership.initial(List.of(Member.voter(ONE, "rig:1"), Member.voter(TWO, "rig:2")));
 
-    final ManualLanes lanes = new ManualLanes();
+    public final ManualLanes lanes = new ManualLanes();
     final ManualLog log = new ManualLog();
-    final Journal journal = new Journal();
-    final List<Envelope> sent = new ArrayList<>();
-    final List<EngineEvent> events = new ArrayList<>();
+    public final Journal journal = new Journal();
+    public final List<Envelope> sent = new ArrayList<>();
+    public final List<EngineEvent> events = new ArrayList<>();
     List<PeerLink> links = List.of();
 
     /** The introductions of hosts, and the answers to them. */
@@ -62,13 +64,13 @@ final class Rig implements AutoCloseable {
     /** Whether there is no room for another note. */
     boolean full;
 
-    final SnapshotStore snapshots;
-    final ReplicaEngine<String> engine;
+    public final SnapshotStore snapshots;
+    public final ReplicaEngine<String> engine;
     private final NodeId self;
     private @Nullable ScriptedCore core;
     private @Nullable EnvelopeListener arrivals;
 
-    Rig() {
+    public Rig() {
         this(ONE);
     }
 
@@ -118,14 +120,14 @@ final class Rig implements AutoCloseable {
     Runnable onSend = () -> {};
 
     /** Prepares the core before it starts. */
-    java.util.function.Consumer<ScriptedCore> prepare = created -> {};
+    public java.util.function.Consumer<ScriptedCore> prepare = created -> {};
 
     /** A rig that runs. */
-    static Rig started() {
+    public static Rig started() {
         return started(ONE);
     }
 
-    static Rig started(NodeId self) {
+    public static Rig started(NodeId self) {
         Rig rig = new Rig(self);
         rig.engine.start();
         rig.isKnown();
@@ -133,7 +135,7 @@ final class Rig implements AutoCloseable {
     }
 
     /** The others say that they know this life of the node. */
-    void isKnown() {
+    public void isKnown() {
         Bytes ack =
                 HostMessages.ack(
                         new HostMessages.IntroductionAck(
@@ -146,11 +148,11 @@ final class Rig implements AutoCloseable {
         lanes.runAll();
     }
 
-    NodeId peer() {
+    public NodeId peer() {
         return self.equals(ONE) ? TWO : ONE;
     }
 
-    ScriptedCore core() {
+    public ScriptedCore core() {
         if (core == null) {
             throw new IllegalStateException("not started");
         }
@@ -158,12 +160,12 @@ final class Rig implements AutoCloseable {
     }
 
     /** Runs the next inputs with this script. */
-    void script(ScriptedCore.Script script) {
+    public void script(ScriptedCore.Script script) {
         core().script = script;
     }
 
     /** An envelope arrives. */
-    void arrives(NodeId from, int kind, Bytes payload) {
+    public void arrives(NodeId from, int kind, Bytes payload) {
         arrives(from, kind, payload, null);
     }
 

@@ -18,22 +18,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A core that records its inputs, and does what a test tells it to. Its messages are strings. */
-final class ScriptedCore implements ProtocolCore<String> {
+public final class ScriptedCore implements ProtocolCore<String> {
 
     /** The reaction to one input. */
-    interface Script {
+    public interface Script {
         void onInput(Input<String> input, Effects<String> effects);
     }
 
     List<EngineStatus.Peer> peers = List.of();
-    final List<Input<String>> inputs = new ArrayList<>();
+    public final List<Input<String>> inputs = new ArrayList<>();
     final List<String> history = new ArrayList<>();
     Script script = (input, effects) -> {};
     Script atStart = (input, effects) -> {};
     @Nullable String brokenRule;
-    long decided;
+    public long decided;
     String role = "scripted";
-    boolean leading = true;
+    public boolean leading = true;
     Optional<NodeId> leader = Optional.empty();
     long epoch = 1;
     int electionTicks;

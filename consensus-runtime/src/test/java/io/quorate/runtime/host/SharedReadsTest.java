@@ -7,6 +7,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.runtime.Input;
+import io.quorate.runtime.host.link.HostMessages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

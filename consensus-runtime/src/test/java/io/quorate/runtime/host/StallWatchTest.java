@@ -8,6 +8,7 @@ import io.quorate.api.EngineEvent.Kind;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.support.CommandBoundary;
 import io.quorate.runtime.Input;
+import io.quorate.runtime.host.link.HostMessages;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;

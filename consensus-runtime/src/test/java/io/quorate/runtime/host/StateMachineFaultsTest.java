@@ -10,6 +10,7 @@ import io.quorate.api.EngineEvent.Kind;
 import io.quorate.api.EngineStatus.Health;
 import io.quorate.api.support.CommandBoundary;
 import io.quorate.runtime.Input;
+import io.quorate.runtime.host.link.HostMessages;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

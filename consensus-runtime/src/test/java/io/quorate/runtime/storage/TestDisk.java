@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class TestDisk implements Disk {
 
     /** The remains of a write that was not synced. */
-    enum Fate {
+    public enum Fate {
         LOST,
         KEPT,
         SOME_SECTORS,
@@ -30,7 +30,7 @@ public final class TestDisk implements Disk {
     }
 
     /** The power is gone. */
-    static final class PowerLoss extends Error {
+    public static final class PowerLoss extends Error {
         private static final long serialVersionUID = 1L;
     }
 
@@ -57,8 +57,8 @@ public final class TestDisk implements Disk {
     private int diesAt = -1;
     private int failsAt = -1;
     private boolean dead;
-    int writes;
-    int syncs;
+    public int writes;
+    public int syncs;
 
     /** The writes and syncs that were tried after the failure of {@link #failAt}. */
     public int attemptsAfterFailure;
@@ -70,15 +70,15 @@ public final class TestDisk implements Disk {
     boolean lacksDescriptors;
 
     /** Whether even a sync and a removal need room, and there is none. */
-    boolean lacksRoomForMetadata;
+    public boolean lacksRoomForMetadata;
 
     /** Whether bytes that are written over need room too. */
     boolean copiesOnWrite;
 
     /** What snapshots can take. */
-    long spareBytes = Long.MAX_VALUE;
+    public long spareBytes = Long.MAX_VALUE;
 
-    long freeBytes = Long.MAX_VALUE;
+    public long freeBytes = Long.MAX_VALUE;
 
     /** The most bytes that all files together can have. */
     long capacity = Long.MAX_VALUE;
@@ -86,18 +86,18 @@ public final class TestDisk implements Disk {
     int ballastBytes;
 
     /** The number of bytes at the end of each write that are silently not written. */
-    int leavesOut;
+    public int leavesOut;
 
     /** Receives the name of each file before it is removed, or before a rename creates it. */
-    Consumer<String> beforeNameChanges = name -> {};
+    public Consumer<String> beforeNameChanges = name -> {};
 
-    Runnable beforeOpen = () -> {};
+    public Runnable beforeOpen = () -> {};
 
     /** Runs before the directory is synced. */
-    Runnable beforeSync = () -> {};
+    public Runnable beforeSync = () -> {};
 
     /** From now on, the power goes before the n-th change, counted from 0. */
-    TestDisk dieBefore(int n) {
+    public TestDisk dieBefore(int n) {
         operations = 0;
         diesAt = n;
         return this;
@@ -124,7 +124,7 @@ public final class TestDisk implements Disk {
     }
 
     /** The disk as it comes back. */
-    TestDisk afterCrash(Fate fate, Random random) {
+    public TestDisk afterCrash(Fate fate, Random random) {
         TreeMap<String, Content> left = durableNames;
         if (!unsyncedNames.isEmpty() && fate != Fate.LOST) {
             int kept =
@@ -139,7 +139,7 @@ public final class TestDisk implements Disk {
     }
 
     /** An independent copy of all files as they can be read now, all of it durable. */
-    TestDisk copy() {
+    public TestDisk copy() {
         TestDisk copy = new TestDisk();
         names.forEach((name, content) -> copy.put(name, content.bytes));
         return copy;
@@ -190,7 +190,7 @@ public final class TestDisk implements Disk {
         durableNames.put(name, content);
     }
 
-    byte[] bytes(String name) {
+    public byte[] bytes(String name) {
         Content content = names.get(name);
         if (content == null) {
             throw new IllegalArgumentException(name + " is not among " + names.keySet());
@@ -199,7 +199,7 @@ public final class TestDisk implements Disk {
     }
 
     /** Changes what is durable. */
-    TestDisk replace(String name, byte[] bytes) {
+    public TestDisk replace(String name, byte[] bytes) {
         put(name, bytes);
         return this;
     }
@@ -210,7 +210,7 @@ public final class TestDisk implements Disk {
         return this;
     }
 
-    TestDisk flip(String name, int at, int mask) {
+    public TestDisk flip(String name, int at, int mask) {
         byte[] bytes = bytes(name);
         bytes[at] ^= (byte) mask;
         return replace(name, bytes);

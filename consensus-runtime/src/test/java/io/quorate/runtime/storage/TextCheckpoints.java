@@ -13,7 +13,7 @@ import java.util.TreeMap;
 public final class TextCheckpoints implements CheckpointFormat {
 
     /** A file with this name fails the check of its copy. */
-    static final String DAMAGED = "damaged";
+    public static final String DAMAGED = "damaged";
 
     @Override
     public String name() {

@@ -2,6 +2,13 @@ package io.quorate.runtime.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.runtime.storage.damage.LogScrub;
+import io.quorate.runtime.storage.damage.OutlineFiles;
+import io.quorate.runtime.storage.damage.RedundantFiles;
+import io.quorate.runtime.storage.file.IncrementalSync;
+import io.quorate.runtime.storage.wal.Segment;
+import io.quorate.runtime.storage.wal.WalFormat;
+import io.quorate.runtime.storage.wal.WalLanes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

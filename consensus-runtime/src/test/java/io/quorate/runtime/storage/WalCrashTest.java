@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.runtime.storage.TestDisk.Fate;
 import io.quorate.runtime.storage.TestDisk.PowerLoss;
+import io.quorate.runtime.storage.wal.SyncedMark;
+import io.quorate.runtime.storage.wal.WalFormat;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

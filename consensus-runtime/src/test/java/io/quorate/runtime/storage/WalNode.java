@@ -8,6 +8,8 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaLog;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
+import io.quorate.runtime.storage.wal.Redundancy;
+import io.quorate.runtime.storage.wal.WalLanes;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,9 +21,9 @@ import java.util.UUID;
 /** A storage whose lane runs when the test says so, and logs whose listeners take notes. */
 public final class WalNode {
 
-    static final UUID INCARNATION = new UUID(0x0123456789abcdefL, 0x0fedcba987654321L);
+    public static final UUID INCARNATION = new UUID(0x0123456789abcdefL, 0x0fedcba987654321L);
 
-    final WalStorage storage;
+    public final WalStorage storage;
     private final ArrayDeque<Runnable> tasks;
     private final ArrayDeque<Runnable> later;
     private final TreeMap<Integer, Log> logs = new TreeMap<>();
@@ -34,8 +36,8 @@ public final class WalNode {
 
     /** An open log, and the reports to its listener. */
     public static final class Log implements LogListener {
-        final List<Long> durable = new ArrayList<>();
-        final List<ConsensusError> failures = new ArrayList<>();
+        public final List<Long> durable = new ArrayList<>();
+        public final List<ConsensusError> failures = new ArrayList<>();
 
         // Set before it is handed out.
         @SuppressWarnings("NullAway.Init")
@@ -55,7 +57,7 @@ public final class WalNode {
             return durable.isEmpty() ? 0 : durable.get(durable.size() - 1);
         }
 
-        long append(String... records) {
+        public long append(String... records) {
             List<Bytes> batch = new ArrayList<>();
             for (String record : records) {
                 batch.add(Bytes.utf8(record));
@@ -70,7 +72,7 @@ public final class WalNode {
         }
     }
 
-    static StorageContext context(long segmentBytes) {
+    public static StorageContext context(long segmentBytes) {
         return context(1, "toy", segmentBytes);
     }
 
@@ -87,7 +89,7 @@ public final class WalNode {
                 new ClusterId("test"), NodeId.of(node), engine, directory, settings);
     }
 
-    static WalNode open(Disk disk) {
+    public static WalNode open(Disk disk) {
         return open(disk, 16 << 10);
     }
 
@@ -104,7 +106,7 @@ public final class WalNode {
     }
 
     /** The log of a group, opened the first time. */
-    Log log(int group) {
+    public Log log(int group) {
         return logs.computeIfAbsent(
                 group,
                 key -> {
@@ -115,7 +117,7 @@ public final class WalNode {
     }
 
     /** Runs everything on the lane. */
-    WalNode run() {
+    public WalNode run() {
         while (runOne()) {
             // Until nothing is left.
         }

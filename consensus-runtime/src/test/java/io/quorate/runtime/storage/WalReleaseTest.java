@@ -3,6 +3,8 @@ package io.quorate.runtime.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.runtime.storage.wal.Manifest;
+import io.quorate.runtime.storage.wal.WalFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -12,6 +12,8 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.support.DirectoryLock;
+import io.quorate.runtime.storage.wal.Manifest;
+import io.quorate.runtime.storage.wal.WalFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

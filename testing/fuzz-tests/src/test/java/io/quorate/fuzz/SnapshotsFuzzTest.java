@@ -6,7 +6,7 @@ import io.quorate.kv.KvParsers;
 import io.quorate.kv.state.StateParsers;
 import io.quorate.runtime.backup.BackupParsers;
 import io.quorate.runtime.session.SessionParsers;
-import io.quorate.runtime.storage.SnapshotFileParser;
+import io.quorate.runtime.storage.snapshot.SnapshotFileParser;
 import java.util.List;
 import java.util.Map;
 

@@ -113,7 +113,7 @@ class RaftLinksTest {
                 arguments(
                         "the farthest voter sets the turns",
                         "FAR_VOTER",
-                        "host/FailOver",
+                        "host/link/FailOver",
                         "if (!rule.canElect(near)) {",
                         "{"),
                 arguments(
@@ -125,13 +125,13 @@ class RaftLinksTest {
                 arguments(
                         "large messages make a leader look dead",
                         "STEADY_LOAD",
-                        "host/LivenessProbes",
+                        "host/link/LivenessProbes",
                         "silentTicks > electionTicks / 2",
                         "false"),
                 arguments(
                         "followers wait for their timeout",
                         "DEAD_LEADER",
-                        "host/FailOver",
+                        "host/link/FailOver",
                         "loop.step(new Input.Campaign<>(round++));",
                         "round++;"),
                 arguments(

@@ -81,13 +81,13 @@ class GroupSimulationTest {
                         .soakOnly(),
                 new PlantedMistake(
                                 "a quiet group keeps the whole log",
-                                "storage/Relocation",
+                                "storage/wal/Relocation",
                                 "lane.copy(log, lsn, record);",
                                 "")
                         .soakOnly(),
                 new PlantedMistake(
                         "a copy of a record gets the wrong number",
-                        "storage/Relocation",
+                        "storage/wal/Relocation",
                         "record = log.read(lsn);",
                         "record = log.read(log.firstLsn());"),
                 new PlantedMistake(

@@ -139,15 +139,15 @@ class PeopleSimulationTest {
                 among(
                         in("host/KnownBoots", "a replacement is taken for a wiped node")
                                 .was(
-                                        "return boot.number() >> COUNT_BITS < bootCount >> COUNT_BITS;")
+                                        "return boot.number() >> Boot.COUNT_BITS < bootCount >> Boot.COUNT_BITS;")
                                 .is("return false;"),
                         Act.REPLACE),
                 among(
                         in("host/KnownBoots", "a wiped node is taken for a replacement")
                                 .was(
-                                        "return boot.number() >> COUNT_BITS < bootCount >> COUNT_BITS;")
+                                        "return boot.number() >> Boot.COUNT_BITS < bootCount >> Boot.COUNT_BITS;")
                                 .is(
-                                        "return boot.number() >> COUNT_BITS <= bootCount >> COUNT_BITS;")
+                                        "return boot.number() >> Boot.COUNT_BITS <= bootCount >> Boot.COUNT_BITS;")
                                 .soakOnly(),
                         Act.ADD,
                         Act.WIPE));

@@ -33,11 +33,11 @@ class RepairMistakesTest {
 
     static final List<PlantedMistake> MISTAKES =
             List.of(
-                    in(STORAGE + "LogSurvey", "the outlines count as complete after a crash")
+                    in(STORAGE + "damage/LogSurvey", "the outlines count as complete after a crash")
                             .was("!stored.upperBound().isClosed() || !stored.mark().equals(end)")
                             .is("false")
                             .soakOnly(),
-                    in(STORAGE + "LogRewrite", "the new log counts before it is synced")
+                    in(STORAGE + "damage/LogRewrite", "the new log counts before it is synced")
                             .was("segment.sync();")
                             .is(""),
                     in(STORAGE + "DamagedStorage", "the new log is numbered from 1")
@@ -45,12 +45,12 @@ class RepairMistakesTest {
                             .is("1")
                             .soakOnly(),
                     in(
-                                    STORAGE + "MetadataCopies",
+                                    STORAGE + "damage/MetadataCopies",
                                     "the copy of a metadata record is not kept up to date")
                             .was("AtomicFile.write(disk, PREFIX + name, content.duplicate());")
                             .is("")
                             .soakOnly(),
-                    in(STORAGE + "RedundantFiles", "a lost snapshot goes unnoticed")
+                    in(STORAGE + "damage/RedundantFiles", "a lost snapshot goes unnoticed")
                             .was("headers.restore();")
                             .is("")
                             .soakOnly(),

@@ -9,6 +9,8 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusException;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
+import io.quorate.runtime.host.link.Boot;
+import io.quorate.runtime.host.link.HostMessages;
 
 /** The messages between hosts, and the boots that a host remembers. */
 public final class HostParsers {

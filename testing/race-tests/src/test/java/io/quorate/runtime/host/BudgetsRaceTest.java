@@ -8,6 +8,7 @@ import io.quorate.api.EngineLimits;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.races.Schedules;
+import io.quorate.runtime.host.snapshot.Permits;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 

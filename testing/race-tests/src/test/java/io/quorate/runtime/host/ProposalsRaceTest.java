@@ -9,6 +9,8 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.Replicas;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
+import io.quorate.runtime.host.request.ProposalBatch;
+import io.quorate.runtime.host.request.SingleProposal;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;

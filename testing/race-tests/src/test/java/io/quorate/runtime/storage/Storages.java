@@ -6,6 +6,8 @@ import static io.quorate.api.Replicas.ONE;
 import io.quorate.api.Settings;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
+import io.quorate.runtime.storage.memory.MemoryContents;
+import io.quorate.runtime.storage.memory.MemoryStorage;
 import java.nio.file.Path;
 import java.util.Map;
 

@@ -12,6 +12,13 @@ import io.quorate.api.ReplicaLog;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.races.TaskQueue;
+import io.quorate.runtime.storage.wal.CommitLane;
+import io.quorate.runtime.storage.wal.GroupLog;
+import io.quorate.runtime.storage.wal.LogMaintenance;
+import io.quorate.runtime.storage.wal.Redundancy;
+import io.quorate.runtime.storage.wal.SegmentFiles;
+import io.quorate.runtime.storage.wal.WalLanes;
+import io.quorate.runtime.storage.wal.WalLog;
 import java.util.List;
 import java.util.UUID;
 

@@ -23,7 +23,7 @@ final class ProbeInserter implements ClassFileTransformer {
     private static final Pattern SKIPPED = Pattern.compile("io/quorate/(testing/|.*/v1/).*");
 
     /** The method in which a thread runs a replica's loop. */
-    private static final String LOOP = "io/quorate/runtime/host/Mailbox.work";
+    private static final String LOOP = "io/quorate/runtime/host/loop/Mailbox.work";
 
     static boolean isTestCode(Class<?> type) {
         return isTestCode(type.getProtectionDomain());

@@ -1,0 +1,119 @@
+package io.quorate.runtime.host.link;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Channel;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Envelope;
+import io.quorate.api.NodeId;
+import io.quorate.runtime.CoreStatus;
+import io.quorate.runtime.Input;
+import io.quorate.runtime.ProtocolCore;
+import io.quorate.runtime.host.loop.Loop;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Keeps a leader and a member from taking each other for dead while the core's messages wait behind
+ * large ones. The leader probes a member that has been silent for half an election timeout, and the
+ * member answers; both use both channels. Used on the loop lane.
+ *
+ * <p>Invariant: the probes of one silence end, so they cannot keep a leader whose messages never
+ * arrive.
+ *
+ * @param <M> the core's messages
+ */
+public final class LivenessProbes<M> {
+
+    /** For how many election timeouts a silent member is probed. */
+    private static final int TIMEOUTS_MAX = 60;
+
+    private static final int PROBES_PER_TIMEOUT = 5;
+
+    private final ProtocolCore<M> core;
+    private final Loop<M> loop;
+    private final Outbox<M> outbox;
+    private final int electionTicks;
+
+    /** When each peer's last probe or answer arrived. */
+    private final Map<NodeId, Long> aliveTicks = new TreeMap<>();
+
+    private long now;
+    private long probedTick;
+    private long leadingSinceTick;
+
+    /**
+     * @param electionTicks the configured election timeout; 0 for no probes
+     */
+    public LivenessProbes(ProtocolCore<M> core, Loop<M> loop, Outbox<M> outbox, int electionTicks) {
+        this.core = core;
+        this.loop = loop;
+        this.outbox = outbox;
+        this.electionTicks = electionTicks;
+    }
+
+    public void onTicks(long count) {
+        now += count;
+    }
+
+    /** Sends the probes that are due. Called after each batch. */
+    public void endBatch(CoreStatus status) {
+        if (!status.leading()) {
+            leadingSinceTick = now;
+        } else if (now - probedTick > electionTicks / PROBES_PER_TIMEOUT) {
+            for (EngineStatus.Peer peer : status.peers()) {
+                long silentTicks =
+                        peer.sinceContactMillis() < 0
+                                ? now - leadingSinceTick
+                                : peer.sinceContactMillis();
+                if (silentTicks > electionTicks / 2
+                        && silentTicks <= (long) TIMEOUTS_MAX * electionTicks) {
+                    probedTick = now;
+                    send(peer.id(), HostMessages.PROBE, status.epoch());
+                }
+            }
+        }
+    }
+
+    /**
+     * Handles a probe or an answer, and returns whether it is an answer that {@link #announce} has
+     * sent in this node's epoch.
+     */
+    public boolean onMessage(Envelope envelope) {
+        CoreStatus status = core.status();
+        boolean isAnswer = envelope.kind() == HostMessages.PROBE_ANSWER;
+        if (electionTicks == 0 || status.epoch() != HostMessages.readLiveness(envelope.payload())) {
+            return false;
+        }
+        if (status.leading() != isAnswer) {
+            return isAnswer;
+        }
+        aliveTicks.put(envelope.from(), now);
+        loop.step(new Input.PeerAlive<>(envelope.from()));
+        if (!isAnswer) {
+            send(envelope.from(), HostMessages.PROBE_ANSWER, status.epoch());
+        }
+        return false;
+    }
+
+    /** Tells another follower that this node has lost the leader, by an answer to no probe. */
+    void announce(NodeId to, long epoch) {
+        outbox.send(Channel.MESSAGES, to, HostMessages.PROBE_ANSWER, HostMessages.liveness(epoch));
+    }
+
+    /**
+     * The ticks since a peer's last sign of life, given those since its core's last message, or -1
+     * for none.
+     */
+    public long silentTicks(EngineStatus.Peer peer) {
+        Long alive = aliveTicks.get(peer.id());
+        return alive == null || peer.sinceContactMillis() < 0
+                ? peer.sinceContactMillis()
+                : Math.min(peer.sinceContactMillis(), now - alive);
+    }
+
+    private void send(NodeId to, int kind, long epoch) {
+        Bytes payload = HostMessages.liveness(epoch);
+        outbox.send(Channel.BULK, to, kind, payload);
+        outbox.send(Channel.MESSAGES, to, kind, payload);
+    }
+}

@@ -1,0 +1,57 @@
+package io.quorate.runtime.host.thread;
+
+import io.quorate.api.support.ThreadSet;
+import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The threads for the callbacks of one replica, or of all those of a node. It has none until the
+ * first callback. Thread-safe. Internal.
+ *
+ * @hidden
+ */
+public final class CallbackPool implements AutoCloseable {
+
+    /** The replicas have already waited for their callbacks, so only one that hangs takes this. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+
+    private static final long CLOSED_IDLE_MILLIS = 20;
+
+    private final ThreadSet workerThreads = new ThreadSet();
+    private final ThreadSet timerThread = new ThreadSet();
+
+    /** The lanes bound the threads. A bound here could leave none for an awaited result. */
+    private final WorkerPool workers =
+            new WorkerPool(
+                    Integer.MAX_VALUE,
+                    Duration.ofSeconds(1),
+                    workerThreads.factory("replica-callbacks"));
+
+    private final ScheduledThreadPoolExecutor timer = timerThread.newTimer("replica-timer");
+
+    public void execute(Runnable task) {
+        workers.execute(task);
+    }
+
+    /** Runs a task that does not block, after a delay. */
+    public Future<?> schedule(Duration delay, Runnable task) {
+        return timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /**
+     * Ends the threads. A later callback, as of a call at the closed replica, gets a thread that
+     * ends with it. While a callback still runs, the timer must watch those behind it, and ends by
+     * itself.
+     */
+    @Override
+    public void close() {
+        workers.endIdleThreads();
+        if (!workerThreads.containsCurrent() && workerThreads.awaitExit(CLOSE_TIMEOUT)) {
+            timerThread.stop(CLOSE_TIMEOUT, timer);
+        } else {
+            timer.setKeepAliveTime(CLOSED_IDLE_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+}

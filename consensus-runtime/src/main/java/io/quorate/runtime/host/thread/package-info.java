@@ -1,0 +1,10 @@
+/**
+ * Thread pools that replicas share. Internal.
+ *
+ * <p>A {@link SerialLane} runs one replica's tasks in order on a {@link WorkerPool}. A {@link
+ * CallbackLane} does the same for an application's code, on a {@link CallbackPool}.
+ */
+@NullMarked
+package io.quorate.runtime.host.thread;
+
+import org.jspecify.annotations.NullMarked;

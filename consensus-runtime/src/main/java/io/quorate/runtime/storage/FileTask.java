@@ -1,8 +1,0 @@
-package io.quorate.runtime.storage;
-
-import java.io.IOException;
-
-/** A step of the log's background work, which creates or removes files. */
-interface FileTask {
-    void run() throws IOException;
-}

@@ -1,0 +1,49 @@
+package io.quorate.runtime.host.thread;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Burst;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CallbackLaneTest {
+
+    private final Deque<Runnable> pool = new ArrayDeque<>();
+    private final Deque<Runnable> timer = new ArrayDeque<>();
+    private final List<String> done = new ArrayList<>();
+    private long now;
+    private final CallbackLane lane = new CallbackLane(pool::add, timer::add, () -> now, 2);
+
+    private void call() {
+        Burst.atEnd(() -> done.add("sent"));
+    }
+
+    @Test
+    void callbacksThatWaitTogetherSendTheirCallsTogether() {
+        lane.execute(this::call);
+        lane.execute(() -> done.add("second"));
+
+        pool.remove().run();
+
+        assertThat(done).containsExactly("second", "sent");
+    }
+
+    @Test
+    void theCallOfACallbackThatBlocksIsSentMeanwhile() {
+        lane.execute(this::call);
+        lane.execute(
+                () -> {
+                    now += 50_000_000;
+                    timer.remove().run();
+                    pool.remove().run();
+                    done.add("returned");
+                });
+
+        pool.remove().run();
+
+        assertThat(done).containsExactly("sent", "returned");
+    }
+}
