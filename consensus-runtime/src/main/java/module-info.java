@@ -29,6 +29,10 @@ module io.quorate.runtime {
     exports io.quorate.runtime.peer to
             io.quorate.admin,
             io.quorate.simulator;
+    exports io.quorate.runtime.rejoin to
+            io.quorate.simulator;
+    exports io.quorate.runtime.start to
+            io.quorate.simulator;
     exports io.quorate.runtime.support to
             io.quorate.backup;
 
@@ -42,6 +46,8 @@ module io.quorate.runtime {
     opens io.quorate.runtime.history;
     opens io.quorate.runtime.peer;
     opens io.quorate.runtime.placement;
+    opens io.quorate.runtime.rejoin;
+    opens io.quorate.runtime.start;
     opens io.quorate.runtime.support;
 
     uses io.quorate.runtime.backup.BackupSchedulerProvider;

@@ -11,6 +11,7 @@ import io.quorate.api.ReplicaLog;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
+import io.quorate.runtime.Invariant;
 import io.quorate.runtime.host.Incarnations;
 import io.quorate.runtime.support.Fields;
 import java.io.IOException;
@@ -129,16 +130,51 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
      */
     public void writeTo(Storage storage, int group, Engines engines, State state)
             throws IOException {
-        List<Bytes> records = format(engines, generation).startingAt(snapshot, epoch);
-        if (records.isEmpty()) {
-            throw unsupported(generation);
-        }
-        GenerationStorage stores = new GenerationStorage(storage, group);
+        requireSupport(engines);
         try (SnapshotStore.Draft draft =
-                stores.snapshots(generation).create(snapshot.position(), snapshot.header())) {
+                snapshotsIn(storage, group).create(snapshot.position(), snapshot.header())) {
             state.writeTo(draft.out());
             draft.publish();
         }
+        completeIn(storage, group, engines);
+    }
+
+    /**
+     * Throws unless this node has the engines to begin at this point. Internal.
+     *
+     * @hidden
+     */
+    public void requireSupport(Engines engines) {
+        engines.needed(generation.origin());
+        if (format(engines, generation).startingAt(snapshot, epoch).isEmpty()) {
+            throw unsupported(generation);
+        }
+    }
+
+    /**
+     * The store in a new storage that takes the snapshot. Internal.
+     *
+     * @hidden
+     */
+    public SnapshotStore snapshotsIn(Storage storage, int group) {
+        return new GenerationStorage(storage, group).snapshots(generation);
+    }
+
+    /**
+     * The rest of {@link #writeTo}, once the snapshot is {@linkplain #snapshotsIn stored}.
+     * Internal.
+     *
+     * @hidden
+     */
+    public void completeIn(Storage storage, int group, Engines engines) throws IOException {
+        long stored = snapshotsIn(storage, group).current().map(SnapshotInfo::position).orElse(0L);
+        Invariant.check(
+                stored == snapshot.position(),
+                "the join point at position %d has a state at %d",
+                snapshot.position(),
+                stored);
+        List<Bytes> records = format(engines, generation).startingAt(snapshot, epoch);
+        GenerationStorage stores = new GenerationStorage(storage, group);
         int log = stores.of(generation.number());
         append(storage.openLog(log, GenerationStorage.IGNORED), records);
         if (generation.number() > 0) {

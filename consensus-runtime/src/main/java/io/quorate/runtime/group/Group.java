@@ -10,6 +10,7 @@ import io.quorate.api.DurableStateMachine;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineListener;
 import io.quorate.api.GroupAdmin;
+import io.quorate.api.NodeId;
 import io.quorate.api.OperationProgress;
 import io.quorate.api.Replica;
 import io.quorate.api.ReservedGroups;
@@ -24,7 +25,9 @@ import io.quorate.runtime.backup.BackupTaker;
 import io.quorate.runtime.backup.ScheduledBackup;
 import io.quorate.runtime.database.GroupDatabase;
 import io.quorate.runtime.digest.Digests;
+import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.Generation;
+import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.CallbackThreads;
@@ -34,6 +37,7 @@ import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.host.thread.CallbackPool;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.poll.Polls;
+import io.quorate.runtime.rejoin.JoinPointSource;
 import io.quorate.runtime.session.DatabaseOwner;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.runtime.session.SubmittedCommands;
@@ -73,6 +77,7 @@ public final class Group implements AutoCloseable {
     private final LeaderOperations leader;
     private final ForwardedOperations operations;
     private final Administration admin;
+    private final Optional<JoinPointSource> joinPoints;
     private final Optional<Path> backupFolder;
     private final Optional<CallbackPool> callbackPool;
     private final ThreadSet backupThreads = new ThreadSet();
@@ -131,6 +136,7 @@ public final class Group implements AutoCloseable {
         this.operations = new ForwardedOperations(engine, leader, calls, polls);
         this.backups = newBackupTaker();
         this.admin = new Administration(this, polls, backupThreads);
+        this.joinPoints = newJoinPoints(plan).map(parts::add);
         SnapshotConcern snapshots = new SnapshotConcern();
         engine.addListener(snapshots);
         addConcerns(snapshots::concerns);
@@ -138,6 +144,31 @@ public final class Group implements AutoCloseable {
         scheduled.ifPresent(backup -> addConcerns(backup::concerns));
         database.ifPresent(created -> addConcerns(created::concerns));
         watchProgress();
+    }
+
+    private Optional<JoinPointSource> newJoinPoints(GroupBuilder plan) {
+        if (plan.isOwnHistory.isEmpty()
+                || plan.engines.isEmpty()
+                || !(engine instanceof SwitchableEngine switchable)) {
+            return Optional.empty();
+        }
+        Engines engines = plan.engines.get();
+        return Optional.of(
+                new JoinPointSource(
+                        context,
+                        switchable,
+                        learner -> joinPoint(switchable, engines, learner),
+                        plan.isOwnHistory.get(),
+                        plan.blockingLanes("rejoin")));
+    }
+
+    /** With sessions, their no-op is used, since a member may run a plain engine. */
+    private CompletionStage<JoinPoint> joinPoint(
+            SwitchableEngine own, Engines engines, NodeId learner) {
+        return sessions.isEmpty()
+                ? JoinPoint.take(own, engines, learner)
+                : JoinPoint.take(
+                        own, engines, learner, () -> sessions.get().proposeBlankFor(learner));
     }
 
     private Optional<BackupTaker> newBackupTaker() {
@@ -248,6 +279,7 @@ public final class Group implements AutoCloseable {
         sessions.ifPresent(created -> created.start(engine));
         digests.ifPresent(created -> created.start(snapshotBytes()));
         calls.start();
+        joinPoints.ifPresent(JoinPointSource::start);
         database.ifPresent(created -> created.start(engine));
         scheduled.ifPresent(backup -> backup.start(new Subject()));
     }

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Chooses the parts of a {@link Group}. By default, it runs on real threads and the real clock. */
@@ -26,6 +27,9 @@ public final class GroupBuilder {
 
     final EngineContext context;
     final BiFunction<EngineContext, GroupBuilder, ConsensusEngine> engine;
+    final Optional<Engines> engines;
+
+    Optional<Predicate<String>> isOwnHistory = Optional.empty();
     Optional<SubmitLimits> submitLimits = Optional.empty();
     Optional<Path> backupFolder = Optional.empty();
     Optional<Schedule> schedule = Optional.empty();
@@ -41,8 +45,10 @@ public final class GroupBuilder {
 
     private GroupBuilder(
             EngineContext context,
-            BiFunction<EngineContext, GroupBuilder, ConsensusEngine> engine) {
+            BiFunction<EngineContext, GroupBuilder, ConsensusEngine> engine,
+            Optional<Engines> engines) {
         this.context = context;
+        this.engines = engines;
         this.engine = engine;
     }
 
@@ -59,13 +65,15 @@ public final class GroupBuilder {
                                 wrapped,
                                 firstEngine,
                                 engines,
-                                chosen.blockingLanes("generations-" + context.group())));
+                                chosen.blockingLanes("generations-" + context.group())),
+                Optional.of(engines));
     }
 
     /** A group with the engine that {@code engine} creates. */
     public static GroupBuilder of(
             EngineContext context, Function<EngineContext, ConsensusEngine> engine) {
-        return new GroupBuilder(context, (wrapped, chosen) -> engine.apply(wrapped));
+        return new GroupBuilder(
+                context, (wrapped, chosen) -> engine.apply(wrapped), Optional.empty());
     }
 
     /** Adds the sessions of {@code submit}. A state machine that has its own does without. */
@@ -99,6 +107,17 @@ public final class GroupBuilder {
     /** Sets the ID for the group's backups and its database, as {@link BackupSubject#history}. */
     public GroupBuilder history(Supplier<Optional<String>> id) {
         history = id;
+        return this;
+    }
+
+    /**
+     * Lets peers that have lost their data rejoin from this replica, if it can change its engine.
+     * It must have its transport to itself, but for a node's nested groups.
+     *
+     * @param isOwn whether an ID names the group's history
+     */
+    public GroupBuilder joinPoints(Predicate<String> isOwn) {
+        isOwnHistory = Optional.of(isOwn);
         return this;
     }
 

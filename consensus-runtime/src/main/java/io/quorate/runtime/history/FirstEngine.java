@@ -1,29 +1,21 @@
 package io.quorate.runtime.history;
 
-import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.Envelope;
-import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.host.BootTokens;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the engine for which a node without data creates its storage. All nodes must name their
@@ -37,8 +29,6 @@ public record FirstEngine(
         NodeId self,
         Membership members,
         BiFunction<UUID, String, Transport> transports) {
-
-    private static final Logger LOG = LoggerFactory.getLogger(FirstEngine.class);
 
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long PAUSE_MILLIS = 10;
@@ -92,45 +82,29 @@ public record FirstEngine(
     /** Whether a peer that accepts this engine has a history. The others may be misconfigured. */
     private boolean hasHistory(String engine) {
         UUID boot = BootTokens.of(UUID.randomUUID());
-        Hello question =
-                new Hello(
-                        new History.NodeStorage(self, boot),
-                        boot,
-                        Hello.NO_ECHO,
-                        members.member(self).orElseThrow().address(),
-                        true,
-                        new Hello.Fresh(List.of(), 0, GroupSettings.NONE, false));
-        Map<NodeId, Boolean> answers = new ConcurrentHashMap<>();
         try (Transport transport = transports.apply(boot, engine)) {
-            transport.listen(
-                    ReservedGroups.HISTORY,
-                    EnvelopeListener.prompt((channel, envelope) -> note(envelope, answers)));
+            HistoryQuestion question =
+                    new HistoryQuestion(
+                            cluster,
+                            members.member(self).orElseThrow(),
+                            boot,
+                            transport,
+                            Optional.empty());
             transport.start();
-            await(() -> answers.containsValue(true) || !sendToSilent(question, transport, answers));
-        }
-        return answers.containsValue(true);
-    }
-
-    private static void note(Envelope envelope, Map<NodeId, Boolean> answers) {
-        try {
-            Hello hello = Hello.decode(envelope.payload());
-            answers.put(envelope.from(), hello.standing() instanceof Hello.Belongs);
-        } catch (IllegalArgumentException e) {
-            LOG.warn("node {} sent an invalid message: {}", envelope.from(), e.getMessage());
+            await(() -> question.answer().isPresent() || !askSilent(question, transport));
+            return question.answer().isPresent();
         }
     }
 
     /** Asks the peers that may be up and have not answered, and returns whether there are any. */
-    private boolean sendToSilent(
-            Hello question, Transport transport, Map<NodeId, Boolean> answers) {
+    private static boolean askSilent(HistoryQuestion question, Transport transport) {
         List<NodeId> silent =
                 transport.links().stream()
                         .filter(link -> link.connected() || isConnecting(link))
                         .map(PeerLink::peer)
-                        .filter(peer -> !answers.containsKey(peer))
+                        .filter(peer -> !question.isUnknownTo(peer))
                         .toList();
-        silent.forEach(
-                peer -> transport.send(Channel.MESSAGES, question.envelopeTo(peer, cluster)));
+        silent.forEach(question::ask);
         return !silent.isEmpty();
     }
 

@@ -194,6 +194,11 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         return store.history().filter(history -> !history.hasId(id)).isPresent();
     }
 
+    /** Whether {@code id} names this node's history. */
+    public boolean belongsTo(String id) {
+        return store.history().filter(history -> history.hasId(id)).isPresent();
+    }
+
     /**
      * Completes when the node has a history, or has heard what the peers that are up say. The
      * result is the error for which the node must stop, if they know that it has lost its data.

@@ -207,11 +207,10 @@ public final class HistoryStore {
         return record.awaited().filter(id -> !isReplacement);
     }
 
-    /** The ID of the storage's history, if its engine has never been allowed to take part in it. */
-    public Optional<String> unusedHistory() {
-        return history()
-                .filter(own -> !hasVoted && !isReplacement && !hasChangedEngine)
-                .map(own -> own.id().toString());
+    /** The ID of the history that the storage belongs to, or has been given a state of. */
+    public Optional<String> id() {
+        HistoryRecord present = record;
+        return present.history().map(own -> own.id().toString()).or(present::awaited);
     }
 
     NodeStorage self() {

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -80,6 +81,7 @@ public final class PeerCalls implements AutoCloseable {
     private final AtomicLong lastNumber;
     private final AtomicInteger unread = new AtomicInteger();
     private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
+    private final Set<String> bulkTopics = ConcurrentHashMap.newKeySet();
     private final Map<CallId, CompletableFuture<Bytes>> open = new ConcurrentHashMap<>();
 
     /** The latest requests of peers, oldest first. Loop lane only. */
@@ -110,6 +112,12 @@ public final class PeerCalls implements AutoCloseable {
         handlers.put(topic, handler);
     }
 
+    /** As {@link #serve}, but small answers do not overtake large ones. */
+    public void serveInOrder(String topic, Handler handler) {
+        bulkTopics.add(topic);
+        serve(topic, handler);
+    }
+
     /**
      * Asks a peer, or this node. Completing or cancelling the result ends the retries.
      *
@@ -117,6 +125,17 @@ public final class PeerCalls implements AutoCloseable {
      *     ConsensusError.Timeout}
      */
     public CompletableFuture<Bytes> call(NodeId to, String topic, Bytes request, Duration timeout) {
+        return call(to, topic, request, timeout, true);
+    }
+
+    /** As {@link #call}, but sends the request only once, since its answer is large. */
+    public CompletableFuture<Bytes> callOnce(
+            NodeId to, String topic, Bytes request, Duration timeout) {
+        return call(to, topic, request, timeout, false);
+    }
+
+    private CompletableFuture<Bytes> call(
+            NodeId to, String topic, Bytes request, Duration timeout, boolean isRepeated) {
         CallId id = new CallId(to, lastNumber.incrementAndGet());
         CompletableFuture<Bytes> answer = new CompletableFuture<>();
         open.put(id, answer);
@@ -132,19 +151,34 @@ public final class PeerCalls implements AutoCloseable {
                             Fields.bytes(out, request);
                         });
         long startNanos = lanes.nanoTime();
-        lanes.loop(() -> sendUntilAnswered(id, payload, startNanos, timeout));
+        lanes.loop(
+                isRepeated
+                        ? () -> sendUntilAnswered(id, payload, startNanos, timeout)
+                        : () -> sendOnce(id, payload, timeout));
         return answer;
     }
 
-    private void sendUntilAnswered(CallId id, Bytes payload, long startNanos, Duration timeout) {
+    private void sendOnce(CallId id, Bytes payload, Duration timeout) {
+        // The timer must not keep the answer in memory.
+        lanes.loopAfter(timeout.toNanos(), () -> timeOut(id, timeout));
+        send(id.peer, REQUEST, payload, false);
+    }
+
+    private void timeOut(CallId id, Duration timeout) {
         CompletableFuture<Bytes> answer = open.get(id);
-        if (answer == null) {
+        if (answer != null) {
+            answer.completeExceptionally(new ConsensusError.Timeout(timeout).asException());
+        }
+    }
+
+    private void sendUntilAnswered(CallId id, Bytes payload, long startNanos, Duration timeout) {
+        if (!open.containsKey(id)) {
             return;
         }
         long waitedNanos = lanes.nanoTime() - startNanos;
         long leftNanos = timeout.toNanos() - waitedNanos;
         if (leftNanos <= 0) {
-            answer.completeExceptionally(new ConsensusError.Timeout(timeout).asException());
+            timeOut(id, timeout);
             return;
         }
         lanes.loopAfter(
@@ -152,15 +186,15 @@ public final class PeerCalls implements AutoCloseable {
                         leftNanos,
                         Math.min(RESEND_NANOS_MAX, Math.max(RESEND_NANOS_MIN, waitedNanos))),
                 () -> sendUntilAnswered(id, payload, startNanos, timeout));
-        send(id.peer, REQUEST, payload);
+        send(id.peer, REQUEST, payload, false);
     }
 
-    private void send(NodeId to, int kind, Bytes payload) {
+    private void send(NodeId to, int kind, Bytes payload, boolean isBulk) {
         if (to.equals(route.self)) {
             receive(to, kind, payload);
         } else {
             route.transport.send(
-                    payload.size() > SMALL_BYTES_MAX ? Channel.BULK : Channel.MESSAGES,
+                    isBulk || payload.size() > SMALL_BYTES_MAX ? Channel.BULK : Channel.MESSAGES,
                     new Envelope(route.cluster, route.number, 0, route.self, to, kind, payload));
         }
     }
@@ -208,7 +242,7 @@ public final class PeerCalls implements AutoCloseable {
             return;
         }
         CompletableFuture<Bytes> answer = known == null ? handle(id, topic, request) : known;
-        answer.whenComplete((bytes, failure) -> lanes.loop(() -> reply(id, bytes, failure)));
+        answer.whenComplete((bytes, failure) -> lanes.loop(() -> reply(id, topic, bytes, failure)));
     }
 
     private CompletableFuture<Bytes> handle(CallId id, String topic, Bytes request) {
@@ -238,7 +272,7 @@ public final class PeerCalls implements AutoCloseable {
         return answer;
     }
 
-    private void reply(CallId id, Bytes answer, @Nullable Throwable failure) {
+    private void reply(CallId id, String topic, Bytes answer, @Nullable Throwable failure) {
         Bytes payload =
                 Fields.write(
                         out -> {
@@ -252,7 +286,7 @@ public final class PeerCalls implements AutoCloseable {
         if (payload.size() > SMALL_BYTES_MAX) {
             served.remove(id);
         }
-        send(id.peer, failure == null ? ANSWER : FAILURE, payload);
+        send(id.peer, failure == null ? ANSWER : FAILURE, payload, bulkTopics.contains(topic));
     }
 
     /** The error behind the failure of a stage. */

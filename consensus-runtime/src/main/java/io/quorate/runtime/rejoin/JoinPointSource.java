@@ -8,18 +8,15 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.SnapshotStore;
+import io.quorate.api.Transport;
 import io.quorate.api.support.OpenParts;
-import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.generation.SwitchableEngine;
-import io.quorate.runtime.group.Group;
-import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.rejoin.RejoinMessages.Chunk;
 import io.quorate.runtime.rejoin.RejoinMessages.Standing;
-import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.runtime.support.Fields;
 import io.quorate.runtime.transfer.SnapshotSource;
 import java.util.Map;
@@ -28,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,9 +42,8 @@ public final class JoinPointSource implements AutoCloseable {
     private static final long IDLE_CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final SwitchableEngine engine;
-    private final ReplicaSessions sessions;
-    private final Engines engines;
-    private final HistoryGate gate;
+    private final Function<NodeId, CompletionStage<JoinPoint>> points;
+    private final Predicate<String> isOwnHistory;
     private final Lanes lanes;
     private final PeerCalls calls;
     private final SnapshotSource snapshots;
@@ -54,23 +52,32 @@ public final class JoinPointSource implements AutoCloseable {
     private final Map<NodeId, JoinPoint> given = new ConcurrentHashMap<>();
 
     /**
-     * @param group has sessions, and an engine that can be changed
+     * @param points takes a join point for a learner
+     * @param isOwnHistory whether an ID names the history of this replica
      * @param lanes its loop lane reads the disk; closed by {@link #close}
      */
-    public JoinPointSource(Group group, Engines engines, HistoryGate gate, Lanes lanes) {
-        EngineContext context = group.context();
-        this.engine = (SwitchableEngine) group.engine();
-        this.sessions = group.sessions().orElseThrow();
-        this.engines = engines;
-        this.gate = gate;
+    public JoinPointSource(
+            EngineContext context,
+            SwitchableEngine engine,
+            Function<NodeId, CompletionStage<JoinPoint>> points,
+            Predicate<String> isOwnHistory,
+            Lanes lanes) {
+        Transport transport = context.transport();
+        this.engine = engine;
+        this.points = points;
+        this.isOwnHistory = isOwnHistory;
         this.lanes = lanes;
         this.calls =
                 new PeerCalls(
                         new PeerCalls.Route(
-                                context.cluster(), context.self(), gate, ReservedGroups.REJOIN),
+                                context.cluster(),
+                                context.self(),
+                                transport,
+                                ReservedGroups.REJOIN),
                         lanes,
                         context.seed());
-        this.snapshots = new SnapshotSource(Math.min(CHUNK_BYTES_MAX, gate.payloadBytesMax() / 2));
+        this.snapshots =
+                new SnapshotSource(Math.min(CHUNK_BYTES_MAX, transport.payloadBytesMax() / 2));
     }
 
     public void start() {
@@ -83,14 +90,14 @@ public final class JoinPointSource implements AutoCloseable {
                 RejoinMessages.OFFER,
                 (from, chunk) ->
                         CompletableFuture.completedStage(offer(from, Chunk.decode(chunk))));
-        calls.serve(
+        calls.serveInOrder(
                 RejoinMessages.CHUNK,
                 (from, chunk) -> CompletableFuture.completedStage(read(from, Chunk.decode(chunk))));
         calls.start();
     }
 
     private Standing standing(NodeId node, Bytes history) {
-        if (gate.status().id().isEmpty() || gate.isOther(history.toUtf8())) {
+        if (!isOwnHistory.test(history.toUtf8())) {
             throw invalid("it does not belong to the history " + history.toUtf8());
         }
         EngineStatus status = engine.status();
@@ -103,7 +110,7 @@ public final class JoinPointSource implements AutoCloseable {
         if (!standing(node, history).isLearner()) {
             throw invalid("node " + node + " is not a learner");
         }
-        return JoinPoint.take(engine, engines, node, () -> sessions.proposeBlankFor(node))
+        return points.apply(node)
                 .thenApply(
                         point -> {
                             LOG.info(

@@ -1,282 +1,234 @@
 package io.quorate.runtime.rejoin;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.GroupAdmin;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.api.PeerLink;
-import io.quorate.api.ReplicaRuntime.ReplicaPlan;
 import io.quorate.api.ReservedGroups;
-import io.quorate.api.SnapshotInfo;
+import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
-import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
-import io.quorate.runtime.generation.Engines;
+import io.quorate.api.support.FutureFailure;
+import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.generation.JoinPoint;
+import io.quorate.runtime.history.HistoryQuestion;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
-import io.quorate.runtime.rejoin.RejoinMessages.Chunk;
-import io.quorate.runtime.rejoin.RejoinMessages.Standing;
-import io.quorate.runtime.support.Fields;
+import io.quorate.runtime.rejoin.LeaderCalls.Offer;
+import io.quorate.runtime.transfer.TransferTimer;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.zip.CRC32C;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a new storage for a replica that has lost its data, from a {@link JoinPoint} of the
- * leader. That works only while the group has the replica as a learner, which {@link
- * GroupAdmin#replace} arranges. The replica's engine and transport must be closed, and its storage
- * must hold nothing.
+ * Writes a new storage for a replica that has lost data, from a {@link JoinPoint} of the leader.
+ * That works only while the group has the replica as a learner, which {@link GroupAdmin#replace}
+ * arranges. Each attempt takes a {@link Survey}, gets an offer from the leader, and runs a {@link
+ * Download}. It resumes that of an earlier attempt or process, if the leader still has the state.
+ *
+ * <p>Invariant: the folder does not change until the leader has given a join point. The new storage
+ * counts as a replacement only once it is complete.
+ *
+ * <p>Runs on the loop lane, which it blocks while it writes.
  */
-public final class Rejoin {
+public final class Rejoin implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Rejoin.class);
 
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
+    private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private static final Duration CHUNK_TIMEOUT = Duration.ofMinutes(1);
+    /** How long a learner outlasts a loss of contact. Nobody answers one that was removed. */
+    private static final long PATIENCE_NANOS = Duration.ofMinutes(2).toNanos();
 
-    /** The leader writes a snapshot before it answers. */
-    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(10);
-
-    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
-    private static final Duration POLL_PAUSE = Duration.ofMillis(20);
-
-    private final ReplicaPlan plan;
-    private final StorageContext context;
-    private final Engines engines;
-    private final String history;
+    private final RejoinHost host;
+    private final Lanes lanes;
+    private final Executor starter;
     private final Transport transport;
     private final PeerCalls calls;
+    private final HistoryQuestion history;
+    private final TransferTimer timer;
 
-    private Rejoin(
-            ReplicaPlan plan,
-            Engines engines,
-            String history,
-            Transport transport,
-            PeerCalls calls) {
-        this.plan = plan;
-        this.context = plan.storageContext();
-        this.engines = engines;
-        this.history = history;
-        this.transport = transport;
-        this.calls = calls;
+    /** The new storage and its download, during an attempt. */
+    private final OpenParts attempt = new OpenParts();
+
+    private final CompletableFuture<Boolean> outcome = new CompletableFuture<>();
+
+    private Loss loss;
+
+    /** When an attempt has last ended with this replica as a learner. */
+    private OptionalLong learnerNanos = OptionalLong.empty();
+
+    /**
+     * The replica's storage and transport must be closed.
+     *
+     * @param id a new random ID
+     * @param lanes closed by {@link #close}; they must not have run a task yet
+     * @param starter runs {@link RejoinHost#rejoinThroughOldPeers}
+     */
+    public Rejoin(RejoinHost host, Loss loss, UUID id, Lanes lanes, Executor starter) {
+        UUID boot = BootTokens.of(id);
+        Member self = Membership.initial(host.members()).member(host.self()).orElseThrow();
+        this.host = host;
+        this.loss = loss;
+        this.lanes = lanes;
+        this.starter = starter;
+        this.transport = host.connect(boot);
+        this.calls =
+                new PeerCalls(
+                        new PeerCalls.Route(
+                                host.cluster(), host.self(), transport, ReservedGroups.REJOIN),
+                        lanes,
+                        boot.getLeastSignificantBits());
+        this.history = new HistoryQuestion(host.cluster(), self, boot, transport, loss.history());
+        this.timer = Download.newTimer(lanes.nanoTime());
     }
 
     /**
-     * Blocks until the new storage is written, or no peer has this replica as a learner.
-     *
-     * @param history the ID of the history in which the replica has lost its data
-     * @throws ConsensusException with {@link ConsensusError.StorageFailed}, or with {@link
-     *     ConsensusError.Closed} if the thread is interrupted
+     * @return true once the new storage is written; false if the replica is not a learner, as far
+     *     as its peers tell. Fails with {@link ConsensusError.StorageFailed}
      */
-    public static void attempt(ReplicaPlan plan, Engines engines, String history) {
-        StorageContext context = plan.storageContext();
-        UUID boot = BootTokens.of(UUID.randomUUID());
-        try (Transport transport = plan.transports().apply(boot, context.engine());
-                Lanes lanes = Lanes.withThreads("rejoin-" + context.node());
-                PeerCalls calls =
-                        new PeerCalls(
-                                new PeerCalls.Route(
-                                        context.cluster(),
-                                        context.node(),
-                                        transport,
-                                        ReservedGroups.REJOIN),
-                                lanes,
-                                boot.getLeastSignificantBits())) {
-            calls.start();
-            transport.start();
-            new Rejoin(plan, engines, history, transport, calls).run();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ConsensusException(new ConsensusError.Closed(), e);
-        } catch (IOException e) {
-            throw new ConsensusException(
-                    new ConsensusError.StorageFailed(
-                            "node " + context.node() + " cannot join again: " + e),
-                    e);
-        }
+    public CompletionStage<Boolean> start() {
+        calls.start();
+        transport.start();
+        lanes.loop(this::attempt);
+        return outcome;
     }
 
-    private void run() throws IOException, InterruptedException {
-        for (Standing standing = survey(); standing.isLearner(); standing = survey()) {
-            try {
-                fetch(standing.leader().orElseThrow(() -> new NotReceived("no leader is known")));
-                return;
-            } catch (NotReceived e) {
-                LOG.warn(
-                        "node {} waits for a snapshot, to join again: {}",
-                        context.node(),
-                        e.getMessage());
-                Thread.sleep(RETRY_PAUSE.toMillis());
+    private void attempt() {
+        CompletableFuture.allOf()
+                .thenCompose(now -> survey())
+                .thenCompose(this::onSurveyed)
+                .whenComplete(this::onAttempted);
+    }
+
+    private CompletionStage<Survey.Result> survey() {
+        transport.updatePeers(host.members());
+        return new Survey(transport, calls, lanes, history).start();
+    }
+
+    private CompletionStage<Boolean> onSurveyed(Survey.Result found) {
+        if (found.isFinal() || !found.hasSilentPeer()) {
+            return follow(found);
+        }
+        return CompletableFuture.supplyAsync(host::rejoinThroughOldPeers, starter)
+                .thenComposeAsync(
+                        hasJoined ->
+                                hasJoined ? CompletableFuture.completedStage(true) : follow(found),
+                        lanes::loop);
+    }
+
+    private CompletionStage<Boolean> follow(Survey.Result found) {
+        if (!found.standing().isLearner()) {
+            boolean mayStillBe =
+                    !found.isFinal()
+                            && learnerNanos.isPresent()
+                            && lanes.nanoTime() - learnerNanos.getAsLong() < PATIENCE_NANOS;
+            if (mayStillBe) {
+                throw new NotReceived("the leader does not answer");
             }
+            return CompletableFuture.completedStage(false);
         }
+        return CompletableFuture.completedStage(found.standing().leader())
+                .thenApply(
+                        leader -> leader.orElseThrow(() -> new NotReceived("no leader is known")))
+                .thenCompose(this::fetchFrom)
+                .whenComplete(
+                        (joined, failure) -> learnerNanos = OptionalLong.of(lanes.nanoTime()));
     }
 
-    /** Asks the listed peers that are up. The leader's answer counts, or else the most hopeful. */
-    private Standing survey() throws InterruptedException {
-        transport.updatePeers(plan.members().members());
-        Map<NodeId, Standing> answers = new ConcurrentHashMap<>();
-        Set<NodeId> asked = ConcurrentHashMap.newKeySet();
-        for (PeerLink link : transport.links()) {
-            asked.add(link.peer());
-            calls.call(link.peer(), RejoinMessages.STANDING, Bytes.utf8(history), ANSWER_TIMEOUT)
-                    .thenAccept(answer -> answers.put(link.peer(), Standing.decode(answer)))
-                    .whenComplete((done, failure) -> asked.remove(link.peer()));
-        }
-        while (ofLeader(answers).isEmpty() && isAnyUp(asked)) {
-            Thread.sleep(POLL_PAUSE.toMillis());
-        }
-        return ofLeader(answers)
-                .or(
-                        () ->
-                                answers.values().stream()
-                                        .filter(Standing::isLearner)
-                                        .max(
-                                                Comparator.comparing(
-                                                        answer -> answer.leader().isPresent())))
-                .orElse(new Standing(false, Optional.empty()));
-    }
-
-    private static Optional<Standing> ofLeader(Map<NodeId, Standing> answers) {
-        return answers.entrySet().stream()
-                .filter(
-                        each ->
-                                each.getValue()
-                                        .leader()
-                                        .map(Member::id)
-                                        .equals(Optional.of(each.getKey())))
-                .map(Map.Entry::getValue)
-                .findFirst();
-    }
-
-    private boolean isAnyUp(Set<NodeId> peers) {
-        return transport.links().stream()
-                .anyMatch(
-                        link ->
-                                peers.contains(link.peer())
-                                        && (link.connected() || link.problem().isEmpty()));
-    }
-
-    private void fetch(Member leader) throws IOException, InterruptedException {
+    private CompletionStage<Boolean> fetchFrom(Member leader) {
         transport.updatePeers(List.of(leader));
-        JoinPoint point = awaitJoinPoint(leader);
-        SnapshotInfo offered = awaitOffer(leader, point.snapshot().position());
-        plan.storage().destroy(context);
-        try (Storage storage = plan.storage().open(context)) {
-            HistoryStore.reserveFor(history, storage);
-            point.writeTo(storage, 0, engines, out -> copy(leader, offered, out));
+        return new LeaderCalls(leader.id(), history.answer().orElseThrow(), calls, lanes)
+                .offer(loss.begun())
+                .thenCompose(offer -> download(leader.id(), offer));
+    }
+
+    private CompletionStage<Boolean> download(NodeId leader, Offer offer) {
+        JoinPoint point = offer.point();
+        try {
+            Storage storage = storageFor(point);
+            SnapshotStore store = point.snapshotsIn(storage, 0);
+            return attempt.add(new Download(leader, offer.stream(), store, timer, calls, lanes))
+                    .start()
+                    .thenApply(published -> finish(leader, point, storage));
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    private Storage storageFor(JoinPoint point) throws IOException {
+        point.requireSupport(host.engines());
+        if (!loss.begun().equals(Optional.of(point))) {
+            host.clear(loss.hasData());
+            loss = new Loss(history.answer(), false, Optional.of(point));
+        }
+        Storage storage = attempt.add(host.openStorage(point.generation().origin()));
+        HistoryStore.reserveFor(history.answer().orElseThrow(), storage);
+        Loss.record(Optional.of(point), storage);
+        return storage;
+    }
+
+    private boolean finish(NodeId leader, JoinPoint point, Storage storage) {
+        try {
+            Loss.record(Optional.empty(), storage);
+            point.completeIn(storage, 0, host.engines());
+        } catch (IOException e) {
+            throw failed(e);
         }
         LOG.info(
                 "node {} joins again from the snapshot of node {} at position {}",
-                context.node(),
-                leader.id(),
-                offered.position());
+                host.self(),
+                leader,
+                point.snapshot().position());
+        return true;
     }
 
-    /** Waits only as long as the leader answers other calls, since it may have stopped. */
-    private JoinPoint awaitJoinPoint(Member leader) throws NotReceived, InterruptedException {
-        CompletableFuture<Bytes> answer =
-                calls.call(
-                        leader.id(),
-                        RejoinMessages.JOIN_POINT,
-                        Bytes.utf8(history),
-                        SNAPSHOT_TIMEOUT);
-        CountDownLatch answered = new CountDownLatch(1);
-        answer.whenComplete((bytes, failure) -> answered.countDown());
+    private void onAttempted(@Nullable Boolean hasJoined, @Nullable Throwable failure) {
+        if (outcome.isDone()) {
+            return;
+        }
         try {
-            while (!answered.await(RETRY_PAUSE.toMillis(), TimeUnit.MILLISECONDS)) {
-                call(leader, RejoinMessages.STANDING, Bytes.utf8(history), ANSWER_TIMEOUT);
-            }
-            return JoinPoint.decode(await(leader, answer));
-        } finally {
-            answer.cancel(false);
+            attempt.close();
+        } catch (RuntimeException | Error e) {
+            outcome.completeExceptionally(e);
+            return;
+        }
+        if (failure == null) {
+            outcome.complete(hasJoined);
+        } else if (FutureFailure.of(failure) instanceof NotReceived reason) {
+            LOG.warn(
+                    "node {} waits for a snapshot, to join again: {}",
+                    host.self(),
+                    reason.getMessage());
+            lanes.loopAfter(RETRY_NANOS, this::attempt);
+        } else {
+            outcome.completeExceptionally(failure);
         }
     }
 
-    private SnapshotInfo awaitOffer(Member leader, long position)
-            throws IOException, InterruptedException {
-        while (true) {
-            Bytes answer =
-                    call(
-                            leader,
-                            RejoinMessages.OFFER,
-                            new Chunk(position, 0).encode(),
-                            ANSWER_TIMEOUT);
-            Optional<SnapshotInfo> offered = Fields.read(answer, Fields::snapshot);
-            if (offered.isPresent()) {
-                return offered.get();
-            }
-            Thread.sleep(RETRY_PAUSE.toMillis());
-        }
+    private ConsensusException failed(IOException cause) {
+        return new ConsensusException(
+                new ConsensusError.StorageFailed(
+                        "node " + host.self() + " cannot join again: " + cause),
+                cause);
     }
 
-    private void copy(Member leader, SnapshotInfo snapshot, OutputStream out) throws IOException {
-        CRC32C crc = new CRC32C();
-        for (long offset = 0; offset < snapshot.size(); ) {
-            Bytes chunk =
-                    call(
-                            leader,
-                            RejoinMessages.CHUNK,
-                            new Chunk(snapshot.position(), offset).encode(),
-                            CHUNK_TIMEOUT);
-            if (chunk.isEmpty()) {
-                throw new NotReceived("node " + leader.id() + " no longer has its snapshot");
-            }
-            crc.update(chunk.asByteBuffer());
-            chunk.writeTo(out);
-            offset += chunk.size();
-        }
-        if ((int) crc.getValue() != snapshot.crc32c()) {
-            throw new NotReceived("the snapshot of node " + leader.id() + " is damaged");
-        }
-    }
-
-    private Bytes call(Member leader, String topic, Bytes request, Duration timeout)
-            throws NotReceived {
-        return await(leader, calls.call(leader.id(), topic, request, timeout));
-    }
-
-    private static Bytes await(Member leader, CompletableFuture<Bytes> answer) throws NotReceived {
-        try {
-            return answer.get();
-        } catch (ExecutionException e) {
-            throw new NotReceived("node " + leader.id() + ": " + PeerCalls.errorOf(e).message(), e);
-        } catch (InterruptedException e) {
-            // The pause before the next attempt ends the rejoin.
-            Thread.currentThread().interrupt();
-            throw new NotReceived("it was interrupted", e);
-        }
-    }
-
-    /** The leader has not delivered; another attempt may succeed. */
-    private static final class NotReceived extends IOException {
-        private static final long serialVersionUID = 1;
-
-        NotReceived(String reason) {
-            super(reason);
-        }
-
-        NotReceived(String reason, Exception cause) {
-            super(reason, cause);
-        }
+    /** Frees the address and the folder. Not on the loop lane. */
+    @Override
+    public void close() {
+        outcome.cancel(false);
+        OpenParts.closeAll(lanes, calls, attempt, transport);
     }
 }

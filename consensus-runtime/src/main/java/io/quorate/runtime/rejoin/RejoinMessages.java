@@ -5,6 +5,7 @@ import io.quorate.api.Member;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.support.Fields;
 import io.quorate.runtime.transfer.ChunkRequest;
+import java.time.Duration;
 import java.util.Optional;
 
 /** The topics and messages of {@link Rejoin} and {@link JoinPointSource}. */
@@ -21,6 +22,8 @@ final class RejoinMessages {
 
     /** The request is a {@link Chunk}; the answer is empty if the snapshot is gone. */
     static final String CHUNK = "chunk";
+
+    static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
     private RejoinMessages() {}
 

@@ -33,7 +33,7 @@ public final class HostedReplicaRuntime implements ReplicaRuntime {
 
     @Override
     public Group startReplica(ReplicaPlan plan) {
-        return new ReplicaStart(
+        return new SingleGroupHost(
                         plan,
                         repair(
                                 plan.engine(),

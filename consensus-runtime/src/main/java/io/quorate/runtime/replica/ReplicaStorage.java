@@ -90,7 +90,7 @@ record ReplicaStorage(ReplicaPlan plan, StorageProvider storages, Engines engine
         }
     }
 
-    private String firstOfPeers() {
+    String firstOfPeers() {
         StorageContext context = plan.storageContext();
         return new FirstEngine(context.cluster(), context.node(), plan.members(), plan.transports())
                 .ask(context.engine(), usable())

@@ -1,4 +1,8 @@
-/** Connects a {@link io.quorate.api.Replica} to the sessions and the repair of this module. */
+/**
+ * Connects a {@link io.quorate.api.Replica} to this module. {@code SingleGroupHost} assembles it
+ * for its {@link io.quorate.runtime.start.ReplicaStart}, and {@code ReplicaFolder} is what a rejoin
+ * writes to.
+ */
 @NullMarked
 package io.quorate.runtime.replica;
 

@@ -2,7 +2,6 @@ package io.quorate.runtime.replica;
 
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineFactory;
 import io.quorate.api.EngineProvider;
@@ -14,9 +13,9 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.support.OpenParts;
-import io.quorate.api.support.TimedJoin;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSchedulerProvider;
+import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.RestoredGeneration;
 import io.quorate.runtime.generation.StoredEngines;
 import io.quorate.runtime.generation.StoredGroup;
@@ -29,34 +28,33 @@ import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.history.RestoreNotice;
-import io.quorate.runtime.host.Lanes;
-import io.quorate.runtime.rejoin.JoinPointSource;
-import io.quorate.runtime.rejoin.Rejoin;
-import io.quorate.runtime.repair.RepairedStart;
-import java.time.Duration;
+import io.quorate.runtime.rejoin.RejoinHost;
+import io.quorate.runtime.start.Opening;
+import io.quorate.runtime.start.ReplicaStart;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
- * Starts a {@link Group} that has a storage and a transport to itself, on real files and threads.
+ * The folder of a {@code Replica}, for its {@link ReplicaStart}: assembles a {@link Group} that has
+ * a storage and a transport to itself, on real files and threads.
  */
-final class ReplicaStart {
-
-    /** The gate has shorter limits of its own; this one holds if its thread does not run. */
-    private static final Duration ANSWERS_TIMEOUT = Duration.ofSeconds(15);
+final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
 
     /** Names the group's first engine, once the storage is open. */
     private ReplicaPlan plan;
+
+    private boolean knowsFirstEngine;
 
     private final StorageContext context;
     private final Optional<LogRepair> repair;
     private final EngineFactory factory;
     private final RestoreNotice notice;
 
-    ReplicaStart(ReplicaPlan plan, Optional<LogRepair> repair) {
+    SingleGroupHost(ReplicaPlan plan, Optional<LogRepair> repair) {
         this.plan = plan;
         this.context = plan.storageContext();
         this.repair = repair;
@@ -76,30 +74,13 @@ final class ReplicaStart {
                 : EngineProvider::create;
     }
 
-    /**
-     * Starts the replica. One without data first hears its peers: if they know that it has lost its
-     * data, it tries to {@link Rejoin}. If that is not allowed, it starts, and stops with {@link
-     * ConsensusError.Amnesia}.
-     */
     ReplicaRuntime.Group start() {
         // Before any file is touched, so that a mistake in the settings changes nothing.
         newScheduler().ifPresent(BackupScheduler::close);
         try (notice) {
             ReplicaRestore.adopt(plan, factory instanceof SwitchableEngineFactory, notice);
-            return startOrRejoin();
+            return ReplicaStart.await(this, "rejoin-" + context.node());
         }
-    }
-
-    private SingleGroup startOrRejoin() {
-        if (factory instanceof SwitchableEngineFactory switchable
-                && plan.storage().survivesProcess()) {
-            try {
-                return startRepaired(true);
-            } catch (DataLost lost) {
-                Rejoin.attempt(plan, switchable.engines(), lost.history);
-            }
-        }
-        return startRepaired(false);
     }
 
     private Optional<BackupScheduler> newScheduler() {
@@ -115,42 +96,55 @@ final class ReplicaStart {
                                         context.node(), context.directory(), given));
     }
 
-    /** Ends a start that has found the replica without the data that it once had. */
-    private static final class DataLost extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        private final String history;
-
-        DataLost(String history) {
-            this.history = history;
+    @Override
+    public SingleGroup open(Opening opening) {
+        // A repair or a rejoin needs the address.
+        try (notice) {
+            return OpenParts.open(parts -> open(parts, opening));
         }
     }
 
-    private SingleGroup startRepaired(boolean mayRejoin) {
-        return RepairedStart.run(
-                () -> {
-                    // A repair or a rejoin needs the address.
-                    try (notice) {
-                        return OpenParts.open(parts -> open(parts, mayRejoin));
-                    }
-                },
-                repair.map(
-                        found ->
-                                damage ->
-                                        found.repair(
-                                                damage,
-                                                plan.stateMachine().lastApplied(),
-                                                plan.members().members(),
-                                                plan.transports())));
+    @Override
+    public void close(SingleGroup replica) {
+        replica.close();
     }
 
-    private SingleGroup open(OpenParts parts, boolean mayRejoin) {
+    @Override
+    public Optional<CompletionStage<?>> repair(ConsensusError.Corrupt damage) {
+        return repair.map(
+                found -> {
+                    found.repair(
+                            damage,
+                            plan.stateMachine().lastApplied(),
+                            plan.members().members(),
+                            plan.transports());
+                    return CompletableFuture.allOf();
+                });
+    }
+
+    @Override
+    public Optional<RejoinHost> rejoinHost() {
+        return factory instanceof SwitchableEngineFactory switchable
+                        && plan.storage().survivesProcess()
+                ? Optional.of(
+                        new ReplicaFolder(
+                                plan,
+                                switchable.engines(),
+                                () -> firstEngine(switchable.engines())))
+                : Optional.empty();
+    }
+
+    private String firstEngine(Engines engines) {
+        return knowsFirstEngine
+                ? plan.engine().name()
+                : new ReplicaStorage(plan, plan.storage(), engines).firstOfPeers();
+    }
+
+    private SingleGroup open(OpenParts parts, Opening opening) {
         StorageProvider storages = repair.map(LogRepair::storage).orElse(plan.storage());
         Storage storage = openStorage(storages, parts);
         HistoryStore store = historyIn(storage);
-        if (mayRejoin && store.interruptedJoin().isPresent()) {
-            throw new DataLost(store.interruptedJoin().get());
-        }
+        opening.check(storage, store);
         if (store.isEmpty() && storage.snapshots(0).current().isEmpty()) {
             requireEmptyState();
         }
@@ -168,7 +162,10 @@ final class ReplicaStart {
                                 .scheduledBackups(
                                         newScheduler().map(parts::add),
                                         storage.incarnation()::toString)
-                                .history(() -> gate.status().id())
+                                // After a rejoin, the database may have the mark of the awaited
+                                // history.
+                                .history(store::id)
+                                .joinPoints(gate::belongsTo)
                                 .addresses(plan.transport()::addressProblem)
                                 .build());
         group.engine().addListener(new EventLog());
@@ -177,33 +174,14 @@ final class ReplicaStart {
         group.addConcerns(() -> gate.status().concerns());
         group.addConcerns(gate::changeConcerns);
         group.addConcerns(() -> dataLoss(group));
-        start(group, store.unusedHistory().filter(any -> mayRejoin));
+        group.start();
         notice.close();
-        serveJoinPoints(group, gate, parts);
         gate.watchFailure(() -> hasFailed(group));
-        if (mayRejoin && store.isEmpty() && storage.snapshots(0).current().isEmpty()) {
-            connectWithoutData(group, gate, store);
-        } else {
-            gate.guard(() -> group.engine().status().membership(), group::stopFor);
-            gate.start();
-        }
+        opening.guard(gate, group);
+        gate.start();
         SingleGroup started = new SingleGroup(group, parts);
         repair.ifPresent(found -> parts.add(found.scrub(group.engine(), gate, started.sessions())));
         return started;
-    }
-
-    /**
-     * @param unusedHistory one that the storage joined before a peer noticed the loss of an earlier
-     *     storage; that has stopped the engine for good
-     */
-    private static void start(Group group, Optional<String> unusedHistory) {
-        try {
-            group.start();
-        } catch (ConsensusException e) {
-            throw e.error() instanceof ConsensusError.Amnesia && unusedHistory.isPresent()
-                    ? new DataLost(unusedHistory.get())
-                    : e;
-        }
     }
 
     private Storage openStorage(StorageProvider storages, OpenParts parts) {
@@ -213,6 +191,7 @@ final class ReplicaStart {
         ReplicaStorage files = new ReplicaStorage(plan, storages, switchable.engines());
         StoredGroup stored = parts.add(files.open());
         plan = files.beginningWith(stored.firstEngine());
+        knowsFirstEngine = true;
         return stored.storage();
     }
 
@@ -242,26 +221,6 @@ final class ReplicaStart {
     private static boolean hasFailed(Group group) {
         return group.engine().status().failure().isPresent()
                 || group.sessions().flatMap(sessions -> sessions.failure()).isPresent();
-    }
-
-    /** Starts the gate, and waits for the peers' first answers. */
-    private static void connectWithoutData(Group group, HistoryGate gate, HistoryStore store) {
-        CompletableFuture<ConsensusError> failure = new CompletableFuture<>();
-        gate.guard(() -> group.engine().status().membership(), failure::complete);
-        gate.start();
-        Optional<ConsensusError> verdict =
-                TimedJoin.orElse(gate.firstAnswers(), ANSWERS_TIMEOUT, Optional.empty());
-        if (verdict.orElse(null) instanceof ConsensusError.Amnesia) {
-            throw new DataLost(store.lostIn().orElseThrow());
-        }
-        failure.thenAccept(group::stopFor);
-    }
-
-    private void serveJoinPoints(Group group, HistoryGate gate, OpenParts parts) {
-        if (factory instanceof SwitchableEngineFactory switchable) {
-            Lanes lanes = Lanes.withThreads("rejoin-" + context.node());
-            parts.add(new JoinPointSource(group, switchable.engines(), gate, lanes)).start();
-        }
     }
 
     private HistoryStore historyIn(Storage storage) {
