@@ -55,9 +55,7 @@ public final class AdminAnswers {
 
     public CompletionStage<MembersReply> members(MembersRequest request) {
         CompletionStage<GroupView> view =
-                request.getLocal()
-                        ? CompletableFuture.completedStage(GroupView.of(group.engine()))
-                        : leader.view();
+                request.getLocal() ? CompletableFuture.completedStage(group.view()) : leader.view();
         return view.thenApply(AdminAnswers::membersIn);
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.admin.status;
 
-import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
@@ -11,7 +10,6 @@ import io.quorate.api.Settings;
 import io.quorate.kv.health.ClusterVerdict.State;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.MemberHealth;
-import io.quorate.runtime.generation.SwitchableEngine;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,13 +31,6 @@ public final class ClusterHealth {
     private static final String HEARTBEAT = "heartbeat_interval";
 
     private ClusterHealth() {}
-
-    /** How long a member of this engine's group may be silent before it counts as down. */
-    public static Duration downAfter(ConsensusEngine engine) {
-        return engine instanceof SwitchableEngine switchable
-                ? downAfter(switchable.settings())
-                : Duration.ofMillis(DOWN_AFTER_MILLIS_MIN);
-    }
 
     /**
      * How long a member may be silent before it counts as down, given the heartbeat interval in the

@@ -12,7 +12,6 @@ import io.quorate.kv.v1.PastSecond;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.runtime.generation.Generation;
-import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
 import java.time.Instant;
 import java.util.Optional;
@@ -43,7 +42,7 @@ public final class GroupStatus {
         this.node = node;
         this.member =
                 new MemberReport(
-                        replica.engine(),
+                        Group.of(replica),
                         replica::links,
                         peer -> "",
                         Group.of(replica).context().host().isPresent());
@@ -150,8 +149,6 @@ public final class GroupStatus {
     }
 
     private Optional<Generation> generation() {
-        return replica.engine() instanceof SwitchableEngine switchable
-                ? switchable.generation()
-                : Optional.empty();
+        return Group.of(replica).generations().generation();
     }
 }

@@ -11,7 +11,8 @@ import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.generation.ChangeStep;
 import io.quorate.runtime.generation.Generation;
-import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.generation.Generations;
+import io.quorate.runtime.group.Group;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
 /** Reports the engine, the members and the links of a group's member. Thread-safe. */
 public final class MemberReport {
     private final ConsensusEngine engine;
+    private final Group group;
     private final Supplier<List<PeerLink>> peerLinks;
     private final Function<Member, String> clientAddress;
     private final boolean sleeps;
@@ -32,22 +34,23 @@ public final class MemberReport {
      * @param clientAddress the address at which a member serves clients; empty if there is none
      */
     public MemberReport(
-            ConsensusEngine engine,
+            Group group,
             Supplier<List<PeerLink>> peerLinks,
             Function<Member, String> clientAddress) {
-        this(engine, peerLinks, clientAddress, false);
+        this(group, peerLinks, clientAddress, false);
     }
 
     /**
      * @param sleeps whether the replica sleeps while it is idle, as on a node with many groups
      */
     MemberReport(
-            ConsensusEngine engine,
+            Group group,
             Supplier<List<PeerLink>> peerLinks,
             Function<Member, String> clientAddress,
             boolean sleeps) {
         this.sleeps = sleeps;
-        this.engine = engine;
+        this.engine = group.engine();
+        this.group = group;
         this.peerLinks = peerLinks;
         this.clientAddress = clientAddress;
     }
@@ -95,17 +98,16 @@ public final class MemberReport {
         EngineStatus status = status();
         List<PeerLink> links = peerLinks.get();
         reply.setEngine(status.engine());
-        if (engine instanceof SwitchableEngine switchable) {
-            switchable
-                    .generation()
-                    .ifPresent(known -> addGeneration(reply, known, switchable.step()));
-        }
+        Generations generations = group.generations();
+        generations
+                .generation()
+                .ifPresent(known -> addGeneration(reply, known, generations.step()));
         reply.mergeFrom(progress(status, links))
                 .setHealth(status.health().name().toLowerCase(Locale.ROOT))
                 .setRole(status.role())
                 .setSnapshotPosition(status.snapshotPosition())
                 .setQuorum(engine.quorum())
-                .setDownAfterMillis(ClusterHealth.downAfter(engine).toMillis())
+                .setDownAfterMillis(ClusterHealth.downAfter(group.engineSettings()).toMillis())
                 .putAllCounters(engine.counters())
                 .setExplanation(engine.explain());
         if (status.leader().isEmpty() && status.health() == EngineStatus.Health.RUNNING) {
@@ -177,7 +179,10 @@ public final class MemberReport {
             Function<Member, String> address, Predicate<NodeId> needsPerson) {
         return ClusterHealth.considering(
                 ClusterHealth.replicated(
-                        status(), engine.quorum(), ClusterHealth.downAfter(engine), address),
+                        status(),
+                        engine.quorum(),
+                        ClusterHealth.downAfter(group.engineSettings()),
+                        address),
                 needsPerson);
     }
 

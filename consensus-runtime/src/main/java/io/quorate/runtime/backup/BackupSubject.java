@@ -29,12 +29,12 @@ public interface BackupSubject {
     long nowMillis();
 
     /** Has the engine take a snapshot with all commands up to an applied position, and opens it. */
-    default StateFiles snapshot(long position) throws IOException, InterruptedException {
-        return StoredState.take(
-                (SwitchableEngine) engine(),
-                position,
-                new BackupJob(() -> false),
-                SnapshotFiles::of);
+    StateFiles snapshot(long position) throws IOException, InterruptedException;
+
+    /** As {@link #snapshot}, from the store of a replicated group. */
+    static StateFiles storedSnapshot(SwitchableEngine engine, long position)
+            throws IOException, InterruptedException {
+        return StoredState.take(engine, position, new BackupJob(() -> false), SnapshotFiles::of);
     }
 
     /** Whether a state that is in the archive gets no further snapshot, which would wake it. */

@@ -10,6 +10,7 @@ import io.quorate.api.ReadResult;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.support.Shortage;
 import io.quorate.runtime.generation.ChangeStep;
+import io.quorate.runtime.generation.Generations;
 import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.storage.SpareSpace;
@@ -52,6 +53,7 @@ public final class BackupTaker {
     private final BackupOrigin origin;
     private final Path folder;
     private final ConsensusEngine engine;
+    private final Generations generations;
     private final Supplier<CompletionStage<Long>> read;
     private final LongSupplier applied;
     private final Capture capture;
@@ -62,6 +64,7 @@ public final class BackupTaker {
             BackupOrigin origin,
             Path folder,
             ConsensusEngine engine,
+            Generations generations,
             Supplier<CompletionStage<Long>> read,
             LongSupplier applied,
             Capture capture) {
@@ -69,6 +72,7 @@ public final class BackupTaker {
         this.origin = origin;
         this.folder = folder;
         this.engine = engine;
+        this.generations = generations;
         this.read = read;
         this.capture = capture;
     }
@@ -84,11 +88,12 @@ public final class BackupTaker {
             BackupOrigin origin,
             Path folder,
             ConsensusEngine engine,
+            Generations generations,
             Supplier<CompletionStage<Long>> read,
             LongSupplier applied,
             Supplier<StateSnapshot> view) {
         return new BackupTaker(
-                origin, folder, engine, read, applied, (position, job) -> view.get());
+                origin, folder, engine, generations, read, applied, (position, job) -> view.get());
     }
 
     /**
@@ -107,6 +112,7 @@ public final class BackupTaker {
         return new BackupTaker(
                 new BackupOrigin(context.cluster(), context.self(), true, context.group()),
                 folder,
+                engine,
                 engine,
                 () -> reads.apply(ReadMode.LINEARIZABLE).thenApply(BackupTaker::positionOf),
                 applied,
@@ -222,8 +228,7 @@ public final class BackupTaker {
                 return job.await(required(local));
             } catch (ConsensusException e) {
                 boolean isChanging =
-                        engine instanceof SwitchableEngine switchable
-                                && switchable.step() != ChangeStep.NONE
+                        generations.step() != ChangeStep.NONE
                                 && System.nanoTime() - begun <= LEADER_NANOS;
                 // A replica applies nothing while its state is being saved.
                 boolean isSaving =

@@ -10,6 +10,7 @@ import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.Settings;
+import io.quorate.runtime.host.ApplyLane;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -154,5 +155,22 @@ record RunningGeneration(
                         own.position(),
                         own.leader(),
                         own.detail());
+    }
+
+    /**
+     * Runs no task once this generation is over: the state may pass to the next one's lane while a
+     * task waits.
+     */
+    Optional<ApplyLane> applyLane() {
+        return ServingLane.of(engine())
+                .map(
+                        lane ->
+                                task ->
+                                        lane.runIfIdle(
+                                                () -> {
+                                                    if (!machine().isOver()) {
+                                                        task.run();
+                                                    }
+                                                }));
     }
 }

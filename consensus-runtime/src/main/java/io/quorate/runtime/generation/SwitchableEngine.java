@@ -13,6 +13,7 @@ import io.quorate.api.EngineStatus.Health;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
+import io.quorate.api.OperationProgress;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
@@ -22,7 +23,9 @@ import io.quorate.api.SnapshotStore;
 import io.quorate.api.support.ApplyCost;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.InvariantViolation;
+import io.quorate.runtime.host.ApplyLane;
 import io.quorate.runtime.host.GroupHost;
+import io.quorate.runtime.host.HostedEngine;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.Listeners;
 import io.quorate.runtime.support.IdleStatus;
@@ -45,7 +48,8 @@ import org.slf4j.LoggerFactory;
  * <p>Until the first change, this class stores nothing of its own, so the plain engine can open the
  * same storage.
  */
-public final class SwitchableEngine implements ConsensusEngine, ApplyCost.Source {
+public final class SwitchableEngine
+        implements ConsensusEngine, ApplyCost.Source, Generations, HostedEngine {
 
     private static final Logger LOG = LoggerFactory.getLogger(SwitchableEngine.class);
     private static final long BUSY_POLL_NANOS = 5_000_000L;
@@ -136,6 +140,7 @@ public final class SwitchableEngine implements ConsensusEngine, ApplyCost.Source
      * that prevent the change, the engine is unchanged. After any other error, the change may still
      * happen: check {@link #generation}.
      */
+    @Override
     public CompletionStage<Generation> changeEngine(EngineChange change) {
         CompletableFuture<Generation> outcome = new CompletableFuture<>();
         if (serving == null || failure != null || closed) {
@@ -157,6 +162,7 @@ public final class SwitchableEngine implements ConsensusEngine, ApplyCost.Source
     }
 
     /** The generation that serves the group on this node; empty before the start. */
+    @Override
     public Optional<Generation> generation() {
         return Optional.ofNullable(serving).map(RunningGeneration::generation);
     }
@@ -165,6 +171,7 @@ public final class SwitchableEngine implements ConsensusEngine, ApplyCost.Source
      * The progress of an engine change on this node. A caller that also needs {@link #generation}
      * should read that first, so that the two are consistent.
      */
+    @Override
     public ChangeStep step() {
         RunningGeneration running = serving;
         return running == null || running.machine().isOpen() ? step : ChangeStep.SEALED;
@@ -351,8 +358,35 @@ public final class SwitchableEngine implements ConsensusEngine, ApplyCost.Source
         return running == null ? Optional.empty() : ApplyCost.of(running.engine());
     }
 
-    Listeners listeners() {
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
+    public Listeners listeners() {
         return events.listeners();
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
+    public Optional<ApplyLane> applyLane() {
+        return Optional.ofNullable(serving).flatMap(RunningGeneration::applyLane);
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
+    public Optional<OperationProgress> snapshotProgress() {
+        return Optional.ofNullable(serving)
+                .flatMap(running -> ServingLane.snapshotOf(running.engine()));
     }
 
     @Override

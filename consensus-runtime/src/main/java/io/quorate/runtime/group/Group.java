@@ -14,6 +14,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.OperationProgress;
 import io.quorate.api.Replica;
 import io.quorate.api.ReservedGroups;
+import io.quorate.api.Settings;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.OpenParts;
@@ -27,6 +28,7 @@ import io.quorate.runtime.database.GroupDatabase;
 import io.quorate.runtime.digest.Digests;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.Generation;
+import io.quorate.runtime.generation.Generations;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.generation.SwitchableEngine;
@@ -42,6 +44,8 @@ import io.quorate.runtime.session.DatabaseOwner;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.runtime.session.SubmittedCommands;
 import io.quorate.runtime.storage.FreeSpace;
+import io.quorate.runtime.support.StateFiles;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,6 +78,8 @@ public final class Group implements AutoCloseable {
     private final Optional<ReplicaSessions> sessions;
     private final Optional<Digests> digests;
     private final ConsensusEngine engine;
+    private final Optional<SwitchableEngine> switchable;
+    private final Generations generations;
     private final LeaderOperations leader;
     private final ForwardedOperations operations;
     private final Administration admin;
@@ -131,8 +137,12 @@ public final class Group implements AutoCloseable {
 
         this.engine =
                 parts.add(plan.engine.apply(context.withStateMachine(outermostState()), plan));
+        this.switchable =
+                engine instanceof SwitchableEngine found ? Optional.of(found) : Optional.empty();
+        this.generations =
+                switchable.isPresent() ? switchable.get() : Generations.fixed(engine.name());
         Polls polls = parts.add(new Polls(lanes, Duration.ofMillis(100), Integer.MAX_VALUE));
-        this.leader = new LeaderOperations(engine, polls, plan.addressProblem);
+        this.leader = new LeaderOperations(engine, generations, polls, plan.addressProblem);
         this.operations = new ForwardedOperations(engine, leader, calls, polls);
         this.backups = newBackupTaker();
         this.admin = new Administration(this, polls, backupThreads);
@@ -172,13 +182,13 @@ public final class Group implements AutoCloseable {
     }
 
     private Optional<BackupTaker> newBackupTaker() {
-        return engine instanceof SwitchableEngine switchable && sessions.isPresent()
+        return switchable.isPresent() && sessions.isPresent()
                 ? backupFolder.map(
                         folder ->
                                 BackupTaker.ofApplication(
                                         context,
                                         folder,
-                                        switchable,
+                                        switchable.get(),
                                         sessions.orElseThrow()::read,
                                         digests.orElseThrow()::position))
                 : Optional.empty();
@@ -211,6 +221,11 @@ public final class Group implements AutoCloseable {
         }
 
         @Override
+        public StateFiles snapshot(long position) throws IOException, InterruptedException {
+            return BackupSubject.storedSnapshot(switchable(), position);
+        }
+
+        @Override
         public long nowMillis() {
             return sessions.orElseThrow().majorityMillis();
         }
@@ -220,15 +235,12 @@ public final class Group implements AutoCloseable {
         LaggingMembers lagging = new LaggingMembers(engine::status, lanes::nanoTime);
         engine.addListener(lagging);
         addConcerns(lagging::concerns);
-        if (engine instanceof SwitchableEngine switchable) {
-            StalledEngineChange change =
-                    new StalledEngineChange(context.self(), switchable::step, lanes::nanoTime);
-            engine.addListener(change);
-            addConcerns(change::concerns);
-        }
+        StalledEngineChange change =
+                new StalledEngineChange(context.self(), generations::step, lanes::nanoTime);
+        engine.addListener(change);
+        addConcerns(change::concerns);
         StallConcern stalls =
-                new StallConcern(
-                        () -> GroupView.of(engine).generation().map(Generation::number).orElse(0));
+                new StallConcern(() -> generations.generation().map(Generation::number).orElse(0));
         engine.addListener(stalls);
         addConcerns(stalls::concerns);
         TimeoutConcern timeouts = new TimeoutConcern();
@@ -259,13 +271,11 @@ public final class Group implements AutoCloseable {
     }
 
     private long snapshotBytes() {
-        return engine instanceof SwitchableEngine switchable
-                ? switchable
-                        .generation()
-                        .flatMap(serving -> switchable.snapshots(serving).current())
-                        .map(SnapshotInfo::size)
-                        .orElse(0L)
-                : 0;
+        return generations
+                .generation()
+                .flatMap(serving -> switchable().snapshots(serving).current())
+                .map(SnapshotInfo::size)
+                .orElse(0L);
     }
 
     /** The group behind a replica. */
@@ -324,6 +334,25 @@ public final class Group implements AutoCloseable {
 
     public ConsensusEngine engine() {
         return engine;
+    }
+
+    public Generations generations() {
+        return generations;
+    }
+
+    /** The engine of a group that was built to change it, for the parts that read its snapshots. */
+    public SwitchableEngine switchable() {
+        return switchable.orElseThrow();
+    }
+
+    /** The settings of the engine that serves now. */
+    public Settings engineSettings() {
+        return switchable.map(SwitchableEngine::settings).orElse(context.settings());
+    }
+
+    /** The group as this replica sees it now. */
+    public GroupView view() {
+        return GroupView.of(engine, generations);
     }
 
     /** Empty unless the builder has asked for {@linkplain GroupBuilder#sessions sessions}. */

@@ -5,7 +5,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.generation.Generation;
-import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.generation.Generations;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ public record GroupView(
         Optional<Generation> generation) {
 
     /** The view of this engine's replica. */
-    public static GroupView of(ConsensusEngine engine) {
+    static GroupView of(ConsensusEngine engine, Generations generations) {
         EngineStatus status = engine.status();
         return new GroupView(
                 status.node(),
@@ -33,9 +33,7 @@ public record GroupView(
                 status.decided(),
                 status.membership(),
                 status.peers(),
-                engine instanceof SwitchableEngine switchable
-                        ? switchable.generation()
-                        : Optional.empty());
+                generations.generation());
     }
 
     /** Whether the membership is decided. An engine shows a new one earlier, by its position. */

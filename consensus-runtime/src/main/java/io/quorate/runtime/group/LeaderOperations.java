@@ -10,7 +10,7 @@ import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
-import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.generation.Generations;
 import io.quorate.runtime.poll.Polls;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +38,7 @@ public final class LeaderOperations implements Operations {
     private static final Duration SUCCESSOR_TIMEOUT = Duration.ofSeconds(5);
 
     private final ConsensusEngine engine;
+    private final Generations generations;
     private final Polls polls;
     private final Function<String, Optional<String>> addressProblem;
     private final List<Function<Member, CompletionStage<?>>> newcomerChecks =
@@ -48,9 +49,11 @@ public final class LeaderOperations implements Operations {
 
     LeaderOperations(
             ConsensusEngine engine,
+            Generations generations,
             Polls polls,
             Function<String, Optional<String>> addressProblem) {
         this.engine = engine;
+        this.generations = generations;
         this.polls = polls;
         this.addressProblem = addressProblem;
     }
@@ -77,7 +80,8 @@ public final class LeaderOperations implements Operations {
 
     @Override
     public CompletionStage<GroupView> view() {
-        return whileLeading(() -> CompletableFuture.completedStage(GroupView.of(engine)));
+        return whileLeading(
+                () -> CompletableFuture.completedStage(GroupView.of(engine, generations)));
     }
 
     @Override
@@ -171,20 +175,13 @@ public final class LeaderOperations implements Operations {
 
     @Override
     public CompletionStage<Generation> changeEngine(EngineChange change) {
-        if (!(engine instanceof SwitchableEngine switchable)) {
-            return CompletableFuture.failedStage(
-                    invalid(
-                            "the engine '"
-                                    + engine.name()
-                                    + "' cannot be changed: give every replica a SwitchableEngineFactory"));
-        }
         return whileLeading(
                 () -> {
                     LOG.info(
                             "node {} is asked to change the engine to {}",
                             engine.status().node(),
                             change.engine());
-                    return switchable.changeEngine(change);
+                    return generations.changeEngine(change);
                 });
     }
 

@@ -103,7 +103,7 @@ public final class RemovalWatch {
                             if (read instanceof ReadResult.Refused refused) {
                                 throw refused.error().asException();
                             }
-                            return OperationCodec.VIEW.encode(GroupView.of(engine));
+                            return OperationCodec.VIEW.encode(group.view());
                         });
     }
 

@@ -53,7 +53,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param <M> the core's messages
  */
-public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane, ApplyCost.Source {
+public final class ReplicaEngine<M>
+        implements ConsensusEngine, ApplyLane, ApplyCost.Source, HostedEngine {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaEngine.class);
 
@@ -405,8 +406,19 @@ public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane, Apply
      *
      * @hidden
      */
+    @Override
     public Listeners listeners() {
         return listeners;
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
+    public Optional<ApplyLane> applyLane() {
+        return Optional.of(this);
     }
 
     /**
@@ -414,6 +426,7 @@ public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane, Apply
      *
      * @hidden
      */
+    @Override
     public Optional<OperationProgress> snapshotProgress() {
         return Optional.ofNullable(loop).flatMap(CoreLoop::snapshotProgress);
     }

@@ -107,7 +107,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
                         .clock(node.environment().wallMillis());
         this.blank = state.blank();
         this.group = (blank.isPresent() ? builder : forApplication(builder, node, gate)).build();
-        this.engine = (SwitchableEngine) group.engine();
+        this.engine = group.switchable();
         group.addConcerns(() -> admission.concerns(engine.status()));
         group.addConcerns(gate::changeConcerns);
         engine.addListener(event -> transport.followMembers());

@@ -3,7 +3,6 @@ package io.quorate.server.admin;
 import com.google.protobuf.ByteString;
 import io.quorate.admin.service.BackupSender;
 import io.quorate.admin.service.Transfers;
-import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.OperationProgress;
@@ -19,6 +18,7 @@ import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupTaker;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.group.Consensus;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
@@ -35,7 +35,7 @@ public final class Backups {
 
     public Backups(
             NodeConfig config,
-            ConsensusEngine engine,
+            Consensus consensus,
             VersionedStore store,
             KvGroup group,
             StateSender sender) {
@@ -46,7 +46,8 @@ public final class Backups {
                 BackupTaker.ofServer(
                         BackupOrigin.ofServer(config.cluster(), config.self()),
                         config.dataDirectory(),
-                        engine,
+                        consensus.engine(),
+                        consensus.generations(),
                         () ->
                                 group.database()
                                         .readVersion(ReadMode.LINEARIZABLE)

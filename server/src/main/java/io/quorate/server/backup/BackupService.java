@@ -2,11 +2,11 @@ package io.quorate.server.backup;
 
 import io.quorate.admin.status.BackupReport;
 import io.quorate.admin.status.StatusNotes;
-import io.quorate.api.ConsensusEngine;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.digest.LatestDigests;
+import io.quorate.server.group.Consensus;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.status.StatusPart;
 import java.time.Instant;
@@ -15,19 +15,19 @@ import java.util.Optional;
 /** Starts the scheduled backups once the engine runs, and reports them in the status. */
 public final class BackupService implements NodeService, StatusPart {
     private final NodeBackups backups;
-    private final ConsensusEngine engine;
+    private final Consensus consensus;
     private final Optional<HistoryGate> gate;
     private final LatestDigests digests;
     private final Clocks clocks;
 
     public BackupService(
             NodeBackups backups,
-            ConsensusEngine engine,
+            Consensus consensus,
             Optional<HistoryGate> gate,
             LatestDigests digests,
             Clocks clocks) {
         this.backups = backups;
-        this.engine = engine;
+        this.consensus = consensus;
         this.gate = gate;
         this.digests = digests;
         this.clocks = clocks;
@@ -35,13 +35,13 @@ public final class BackupService implements NodeService, StatusPart {
 
     @Override
     public void start() {
-        backups.start(engine, gate, digests, clocks);
+        backups.start(consensus, gate, digests, clocks);
     }
 
     @Override
     public void addTo(StatusReply.Builder status) {
         FurtherBackups further = backups.further();
-        further.concernAt(engine.status().node().value())
+        further.concernAt(consensus.engine().status().node().value())
                 .ifPresent(concern -> StatusNotes.concern(status, concern));
         backups.backup()
                 .ifPresent(

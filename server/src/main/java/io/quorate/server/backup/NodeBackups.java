@@ -20,6 +20,7 @@ import io.quorate.runtime.support.StateFiles;
 import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.LatestDigests;
+import io.quorate.server.group.Consensus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,11 +160,8 @@ public final class NodeBackups implements AutoCloseable {
      * @param gate empty on a standalone node
      */
     void start(
-            ConsensusEngine engine,
-            Optional<HistoryGate> gate,
-            LatestDigests digests,
-            Clocks time) {
-        backup().ifPresent(added -> added.start(new Subject(engine, gate, digests, time)));
+            Consensus consensus, Optional<HistoryGate> gate, LatestDigests digests, Clocks time) {
+        backup().ifPresent(added -> added.start(new Subject(consensus, gate, digests, time)));
     }
 
     Optional<ScheduledBackup> backup() {
@@ -176,7 +174,7 @@ public final class NodeBackups implements AutoCloseable {
     }
 
     private final class Subject implements BackupSubject {
-        private final ConsensusEngine engine;
+        private final Consensus consensus;
         private final Optional<HistoryGate> gate;
         private final LatestDigests digests;
         private final DestructiveCommands destructive =
@@ -187,11 +185,11 @@ public final class NodeBackups implements AutoCloseable {
         private volatile Optional<Namespace> readyEntry = Optional.empty();
 
         Subject(
-                ConsensusEngine engine,
+                Consensus consensus,
                 Optional<HistoryGate> gate,
                 LatestDigests digests,
                 Clocks time) {
-            this.engine = engine;
+            this.consensus = consensus;
             this.gate = gate;
             this.digests = digests;
             this.time = time;
@@ -199,7 +197,7 @@ public final class NodeBackups implements AutoCloseable {
 
         @Override
         public ConsensusEngine engine() {
-            return engine;
+            return consensus.engine();
         }
 
         @Override
@@ -240,8 +238,8 @@ public final class NodeBackups implements AutoCloseable {
 
         @Override
         public StateFiles snapshot(long position) throws IOException, InterruptedException {
-            return gate.isPresent()
-                    ? BackupSubject.super.snapshot(position)
+            return consensus.switchable().isPresent()
+                    ? BackupSubject.storedSnapshot(consensus.switchable().get(), position)
                     : LinkedSnapshot.keep(
                             Objects.requireNonNull(recorded).prepareSnapshot(),
                             config.dataDirectory().resolve(SNAPSHOT_FOLDER));

@@ -1,6 +1,7 @@
 package io.quorate.server.group;
 
 import io.quorate.api.ConsensusEngine;
+import io.quorate.runtime.generation.Generations;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
 import java.util.Optional;
@@ -18,6 +19,10 @@ public record Consensus(
 
     /** Empty on a standalone node. */
     public Optional<SwitchableEngine> switchable() {
-        return group.map(present -> (SwitchableEngine) engine);
+        return group.map(Group::switchable);
+    }
+
+    public Generations generations() {
+        return group.map(Group::generations).orElseGet(() -> Generations.fixed(engine.name()));
     }
 }

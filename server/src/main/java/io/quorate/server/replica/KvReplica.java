@@ -134,7 +134,7 @@ public final class KvReplica implements NodeInfoPart {
                         services.add(
                                 new BackupService(
                                         state.backups,
-                                        engine(),
+                                        consensus,
                                         home.node().history(),
                                         state.digests,
                                         group.clocks())));

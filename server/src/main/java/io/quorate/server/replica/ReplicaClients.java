@@ -56,7 +56,7 @@ final class ReplicaClients {
                                                 engine ->
                                                         new JoinPoints(
                                                                 engine, home.node().engines()))));
-        this.backups = new Backups(home.config(), group.engine(), state.versions, group, sender);
+        this.backups = new Backups(home.config(), consensus, state.versions, group, sender);
         status.all.add(new RunningOperations(group.engine(), state.digests, backups));
         NewcomerCheck newcomers =
                 new NewcomerCheck(

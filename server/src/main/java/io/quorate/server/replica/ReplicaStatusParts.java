@@ -1,5 +1,6 @@
 package io.quorate.server.replica;
 
+import io.quorate.admin.status.ClusterHealth;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.kv.protocol.meter.Durations;
 import io.quorate.server.config.NodeConfig;
@@ -65,13 +66,7 @@ final class ReplicaStatusParts implements NodeInfoPart {
                 consensus
                         .group()
                         .<EngineReport>map(
-                                members ->
-                                        new ReplicatedReport(
-                                                config,
-                                                consensus.switchable().orElseThrow(),
-                                                members,
-                                                peers,
-                                                own))
+                                members -> new ReplicatedReport(config, members, peers, own))
                         .orElseGet(() -> new StandaloneReport(engine, own));
         // A divergence or a missing program overrides the engine's health.
         this.all = new StatusAssembler(config, report, List.of(divergence, group));
@@ -117,7 +112,14 @@ final class ReplicaStatusParts implements NodeInfoPart {
                         group.programCommands(),
                         peers,
                         home.node().history());
-        ServingCheck serving = new ServingCheck(engine, home.node().transport(), scheduler);
+        ServingCheck serving =
+                new ServingCheck(
+                        engine,
+                        () ->
+                                ClusterHealth.downAfter(
+                                        consensus.group().orElseThrow().engineSettings()),
+                        home.node().transport(),
+                        scheduler);
         WriteCheck writes =
                 all.add(
                         new WriteCheck(

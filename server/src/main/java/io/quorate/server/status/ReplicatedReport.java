@@ -4,7 +4,6 @@ import io.quorate.admin.status.MemberReport;
 import io.quorate.api.Member;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.peer.PeerDirectory;
@@ -18,15 +17,11 @@ public final class ReplicatedReport implements EngineReport {
     private final PeerDirectory peers;
     private final OwnHealth health;
 
-    public ReplicatedReport(
-            NodeConfig config,
-            SwitchableEngine engine,
-            Group group,
-            PeerDirectory peers,
-            OwnHealth health) {
+    public ReplicatedReport(NodeConfig config, Group group, PeerDirectory peers, OwnHealth health) {
+
         this.config = config;
         this.member =
-                new MemberReport(engine, group.context().transport()::links, peers::clientAddress);
+                new MemberReport(group, group.context().transport()::links, peers::clientAddress);
         this.peers = peers;
         this.health = health;
     }

@@ -1,16 +1,16 @@
 package io.quorate.server.status;
 
-import io.quorate.admin.status.ClusterHealth;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.api.Transport;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.ServingState;
-import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.server.thread.Scheduler;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Decides whether this node reports itself as able to serve clients. All client protocols and
@@ -23,6 +23,7 @@ public final class ServingCheck {
     private static final long POLL_MILLIS = 20;
 
     private final ConsensusEngine engine;
+    private final Supplier<Duration> downAfter;
     private final Transport transport;
     private final Scheduler scheduler;
 
@@ -39,8 +40,17 @@ public final class ServingCheck {
     private CompletableFuture<ServingState> settled =
             CompletableFuture.completedFuture(ServingState.ELECTING);
 
-    public ServingCheck(ConsensusEngine engine, Transport transport, Scheduler scheduler) {
+    /**
+     * @param downAfter how long a peer may be silent before it counts as down; not asked without
+     *     peers
+     */
+    public ServingCheck(
+            ConsensusEngine engine,
+            Supplier<Duration> downAfter,
+            Transport transport,
+            Scheduler scheduler) {
         this.engine = engine;
+        this.downAfter = downAfter;
         this.transport = transport;
         this.scheduler = scheduler;
         this.servedNanos = scheduler.nanoTime();
@@ -133,8 +143,6 @@ public final class ServingCheck {
     }
 
     private boolean isSilent(EngineStatus.Peer peer) {
-        return engine instanceof SwitchableEngine replicated
-                && peer.sinceContactMillis()
-                        >= ClusterHealth.downAfter(replicated.settings()).toMillis();
+        return peer.sinceContactMillis() >= downAfter.get().toMillis();
     }
 }

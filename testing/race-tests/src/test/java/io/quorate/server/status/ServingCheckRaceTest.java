@@ -15,6 +15,7 @@ import io.quorate.races.RaceTest;
 import io.quorate.races.Schedules.Action;
 import io.quorate.server.thread.ScopedScheduler;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -39,6 +40,7 @@ class ServingCheckRaceTest {
                     ServingCheck serving =
                             new ServingCheck(
                                     engine(leads),
+                                    () -> Duration.ofSeconds(5),
                                     new QueuedNetwork().transportOf(Replicas.ONE),
                                     scheduler);
                     node.advance(MINUTE_MILLIS);

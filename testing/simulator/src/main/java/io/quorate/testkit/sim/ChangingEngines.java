@@ -93,7 +93,7 @@ final class ChangingEngines implements EngineExtension {
                 GroupBuilder.of(context, changes.first(), new Engines(providers, name -> Map.of()))
                         .lanes(name -> new SimLanes(process, world, streams.split(name)))
                         .build();
-        SwitchableEngine engine = (SwitchableEngine) group.engine();
+        SwitchableEngine engine = group.switchable();
         engine.addListener(event -> onEvent(process, engine, event));
         return group;
     }
@@ -125,8 +125,8 @@ final class ChangingEngines implements EngineExtension {
     }
 
     @Override
-    public Consumer<Membership> onMembershipRequested(ConsensusEngine engine) {
-        Optional<Generation> requestedIn = ((SwitchableEngine) engine).generation();
+    public Consumer<Membership> onMembershipRequested(Group group) {
+        Optional<Generation> requestedIn = group.generations().generation();
         return members ->
                 requestedIn.ifPresent(
                         generation ->
@@ -208,9 +208,10 @@ final class ChangingEngines implements EngineExtension {
             return;
         }
         SimProcess at = leaders.get(random.below(leaders.size()));
-        if (at.isPaused() || !(at.engineInUse() instanceof SwitchableEngine engine)) {
+        if (at.isPaused() || at.engineInUse() == null) {
             return;
         }
+        SwitchableEngine engine = at.group().switchable();
         if (cluster.options().operated() && random.chance(0.4)) {
             addAllNodes(at, engine);
         }
@@ -230,7 +231,7 @@ final class ChangingEngines implements EngineExtension {
      * that check.
      */
     private void addAllNodes(SimProcess at, SwitchableEngine engine) {
-        Consumer<Membership> onConfirmed = onMembershipRequested(engine);
+        Consumer<Membership> onConfirmed = onMembershipRequested(at.group());
         MembershipChange all =
                 new MembershipChange(
                         engine.status().membership().version(), cluster.members().members());

@@ -1,6 +1,5 @@
 package io.quorate.testkit.sim;
 
-import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
 import io.quorate.api.LogFormat;
 import io.quorate.api.Membership;
@@ -34,7 +33,7 @@ interface EngineExtension {
      * Called before a membership change is requested. Returns the callback that receives the new
      * membership once the change is confirmed.
      */
-    default Consumer<Membership> onMembershipRequested(ConsensusEngine engine) {
+    default Consumer<Membership> onMembershipRequested(Group group) {
         return confirmed -> {};
     }
 

@@ -148,7 +148,7 @@ final class Operator {
                 new MembershipChange(status.membership().version(), members, forced);
         at.log("is asked for new members, from version ", change.expectedVersion());
         int round = rounds;
-        Consumer<Membership> onConfirmed = cluster.engines().onMembershipRequested(engine);
+        Consumer<Membership> onConfirmed = cluster.engines().onMembershipRequested(at.group());
         at.run(
                 () ->
                         engine.changeMembership(change)

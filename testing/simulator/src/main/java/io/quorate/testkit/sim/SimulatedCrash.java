@@ -1,6 +1,6 @@
 package io.quorate.testkit.sim;
 
-import io.quorate.runtime.host.ProcessCrash;
+import io.quorate.runtime.platform.ProcessCrash;
 
 /** Unwinds the stack of a simulated process that crashes in the middle of a task. */
 final class SimulatedCrash extends ProcessCrash {

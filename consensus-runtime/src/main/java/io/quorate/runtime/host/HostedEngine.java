@@ -1,0 +1,20 @@
+package io.quorate.runtime.host;
+
+import io.quorate.api.OperationProgress;
+import java.util.Optional;
+
+/**
+ * What an engine that runs on this host offers the other parts of its group. Internal.
+ *
+ * @hidden
+ */
+public interface HostedEngine {
+
+    /** The lane that applies commands now; empty if there is none. */
+    Optional<ApplyLane> applyLane();
+
+    Listeners listeners();
+
+    /** Empty unless the engine is taking a snapshot. */
+    Optional<OperationProgress> snapshotProgress();
+}
