@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import java.util.concurrent.Flow;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +134,12 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
      */
     public final R decodeResult(Bytes result) {
         return EncodedResult.parse(result).decode(results);
+    }
+
+    /** The feed with this state machine's types. */
+    final Flow.Publisher<FeedEvent<C, R>> decodeFeed(
+            Flow.Publisher<FeedEvent<Bytes, Bytes>> encoded) {
+        return new TypedFeed<>(encoded, commands, results);
     }
 
     final C decodeCommand(Decision decision) {

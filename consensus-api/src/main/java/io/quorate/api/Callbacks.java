@@ -78,6 +78,9 @@ public interface Callbacks {
         }
 
         private static int sizeOf(@Nullable Object value) {
+            if (value instanceof Positioned<?> positioned) {
+                return sizeOf(positioned.value());
+            }
             Object result =
                     value instanceof ProposalResult.Decided decided ? decided.result() : value;
             return result instanceof Bytes bytes ? bytes.size() : 0;
@@ -86,6 +89,11 @@ public interface Callbacks {
 
     /** The target for a call that the current thread makes now. */
     Target forCall();
+
+    /** An executor for callbacks that run in order, and hold up no others however slow they are. */
+    default Executor newLane() {
+        return Runnable::run;
+    }
 
     /** The boundary behind which the callbacks run. The replica asks once, while it starts. */
     default ApplicationCode code() {

@@ -11,7 +11,7 @@ final class NoSessions implements ReplicaRuntime.Sessions {
 
     static final ConsensusError MISSING =
             new ConsensusError.Invalid(
-                    "submit, elections and admin need the module consensus-runtime; add it to the class path of every replica");
+                    "submit, positions, feeds, elections and admin need the module consensus-runtime; add it to the class path of every replica");
 
     private final StateMachine stateMachine;
     private @Nullable ConsensusEngine engine;

@@ -5,15 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A query of {@link Replica#read}, from the engine's answer to its result. */
-record PendingQuery<T>(
-        Replica replica,
-        StateMachine stateMachine,
-        Supplier<T> query,
-        CompletableFuture<T> result) {
+/** A query of {@link Replica#read}, from the news that the state is ready to its result. */
+record PendingQuery<T>(Replica replica, StateQueries.Query<T> query, CompletableFuture<T> result) {
 
     /** Runs the query if the state is ready, and its caller still waits. Call it as a callback. */
     void onReadiness(ReadResult readiness, @Nullable Throwable failure) {
@@ -31,14 +26,8 @@ record PendingQuery<T>(
     }
 
     private void onReady(BooleanSupplier stillValid) {
-        if (!(stateMachine instanceof TypedStateMachine<?, ?> typed)) {
-            onValue(replica.code().runQuery(queryIfOpen()), stillValid);
-            return;
-        }
         Callbacks.Target target = replica.callbacks().forCall();
-        CompletableFuture<T> queried =
-                typed.runQuery(() -> replica.code().runLockingQuery(queryIfOpen()), target)
-                        .toCompletableFuture();
+        CompletableFuture<T> queried = query.run(target).toCompletableFuture();
         if (queried.isDone()) {
             onValue(queried.join(), stillValid);
         } else {
@@ -64,20 +53,12 @@ record PendingQuery<T>(
         }
     }
 
-    /** The application may have closed its state since the query was queued. */
-    private Supplier<T> queryIfOpen() {
-        if (replica.engine().status().health() == EngineStatus.Health.CLOSED) {
-            throw new ConsensusError.Closed().asException();
-        }
-        return query;
-    }
-
     /** If the lease has expired during the query, it is repeated as a linearizable read. */
     private void onValue(T value, BooleanSupplier stillValid) {
         if (stillValid.getAsBoolean()) {
             result.complete(value);
         } else {
-            then(replica.read(query), result::complete);
+            then(replica.readWhen(replica::linearizable, query), result::complete);
         }
     }
 

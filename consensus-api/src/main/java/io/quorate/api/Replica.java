@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Flow;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,7 @@ public final class Replica implements AutoCloseable {
     private final OpenParts parts;
     private final Callbacks callbacks;
     private final ApplicationCode code;
+    private final StateQueries queries;
 
     /** Empty without a {@link ReplicaRuntime}, and for a group of a {@link ReplicaNode}. */
     private final Optional<ReplicaRuntime.Gate> gate;
@@ -68,6 +70,7 @@ public final class Replica implements AutoCloseable {
         this.parts = parts;
         this.callbacks = group.startCallbacks();
         this.code = callbacks.code();
+        this.queries = new StateQueries(stateMachine, code, engine, sessions);
 
         this.gate =
                 transport instanceof ReplicaRuntime.Gate found
@@ -132,11 +135,39 @@ public final class Replica implements AutoCloseable {
                 .deliver(submitChecked(Objects.requireNonNull(key, "key"), command));
     }
 
+    /**
+     * As {@link #submit(Bytes)}, and also returns the command's position, for {@link #readAt} at
+     * any replica. It completes only once this replica has applied the command too, so at a
+     * follower a little later than {@code submit}.
+     */
+    public CompletionStage<Positioned<Bytes>> submitWithPosition(Bytes command) {
+        return callbacks.forCall().deliver(submitCheckedWithPosition(null, command));
+    }
+
+    /**
+     * As {@link #submitWithPosition(Bytes)}, with an {@linkplain #submit(String, Bytes) idempotency
+     * key}. A repeated call gets the first one's result, and a later position.
+     */
+    public CompletionStage<Positioned<Bytes>> submitWithPosition(String key, Bytes command) {
+        return callbacks
+                .forCall()
+                .deliver(submitCheckedWithPosition(Objects.requireNonNull(key, "key"), command));
+    }
+
     /** The result completes on a thread of the replica, so the caller must deliver it. */
     CompletionStage<Bytes> submitChecked(@Nullable String key, Bytes command) {
         ConsensusError problem = problemOf(command);
         return problem == null
                 ? sessions.submit(key, command)
+                : CompletableFuture.failedStage(problem.asException());
+    }
+
+    /** As {@link #submitChecked}. */
+    CompletionStage<Positioned<Bytes>> submitCheckedWithPosition(
+            @Nullable String key, Bytes command) {
+        ConsensusError problem = problemOf(command);
+        return problem == null
+                ? sessions.submitWithPosition(key, command)
                 : CompletableFuture.failedStage(problem.asException());
     }
 
@@ -207,15 +238,91 @@ public final class Replica implements AutoCloseable {
      * Reads the state machine as {@link #read(Supplier)} does, with the freshness of {@code mode}.
      */
     public <T extends @Nullable Object> CompletionStage<T> read(ReadMode mode, Supplier<T> query) {
+        return readWhen(() -> sessions.read(mode), queries.plain(query));
+    }
+
+    /**
+     * As {@link #read(Supplier)}, and also returns the position of exactly the state that the query
+     * saw. The {@link #feed} after that position has all that the state lacks.
+     *
+     * <p>This replica applies no command while the query runs, and the query may run on its apply
+     * thread; so it should be short, and must not wait for a call of this replica. A {@link
+     * TransactionalStateMachine} on one of Quorate's stores is the exception: commands go on, and
+     * all that the query reads is of one transaction.
+     */
+    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(
+            Supplier<T> query) {
+        return readWithPosition(ReadMode.LINEARIZABLE, query);
+    }
+
+    /** As {@link #readWithPosition(Supplier)}, with the freshness of {@code mode}. */
+    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(
+            ReadMode mode, Supplier<T> query) {
+        return readWhen(
+                () -> sessions.read(mode).thenCompose(this::withHistory),
+                queries.positioned(query));
+    }
+
+    /** A position names the history, which a replica learns in its first moments. */
+    private CompletionStage<ReadResult> withHistory(ReadResult read) {
+        return read instanceof ReadResult.Ready
+                ? sessions.positions()
+                        .await(Position.START)
+                        .thenApply(known -> known instanceof ReadResult.Ready ? read : known)
+                : CompletableFuture.completedStage(read);
+    }
+
+    /**
+     * As {@link #readWithPosition(Supplier)}, once this replica has applied {@code position}. It
+     * sends no message, and works without a leader. The state may lack later writes of others. Pass
+     * the latest position of your commands and reads, and you never see an older state than before.
+     *
+     * @return fails with {@link ConsensusError.Mismatch} if the position is of another group, or
+     *     from before a restore; with {@link ConsensusError.Timeout} if this replica does not reach
+     *     it within {@link SubmitLimits#timeout}; and with {@link ConsensusError.Overloaded} if
+     *     {@link EngineLimits#pendingReadsMax} such reads wait already
+     */
+    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readAt(
+            Position position, Supplier<T> query) {
+        Objects.requireNonNull(position, "position");
+        return readWhen(() -> sessions.positions().await(position), queries.positioned(query));
+    }
+
+    CompletionStage<ReadResult> linearizable() {
+        return sessions.read(ReadMode.LINEARIZABLE);
+    }
+
+    <T extends @Nullable Object> CompletionStage<T> readWhen(
+            Supplier<CompletionStage<ReadResult>> readiness, StateQueries.Query<T> query) {
         ConsensusError refusal = callbacks.refusal();
         if (refusal != null) {
             return CompletableFuture.failedStage(refusal.asException());
         }
         Callbacks.Target target = callbacks.forCall();
         CompletableFuture<T> result = target.newResult();
-        PendingQuery<T> pending = new PendingQuery<>(this, stateMachine, query, result);
-        sessions.read(mode).whenCompleteAsync(pending::onReadiness, target);
+        PendingQuery<T> pending = new PendingQuery<>(this, query, result);
+        readiness.get().whenCompleteAsync(pending::onReadiness, target);
         return result;
+    }
+
+    /**
+     * The commands and timers that take effect after a place, in order and each once, as this
+     * replica applies them. Repeated commands are left out, and so are those that a typed state
+     * machine rejects. The state machine must be a {@link FeedSource}.
+     *
+     * <p>Each subscriber begins at that place, and waits if this replica has not reached it. Its
+     * methods run on a callback thread, and may block; a slow one holds up nobody. The feed never
+     * completes, and never skips an event. It ends with a {@link PlaceGoneException} if this
+     * replica does not hold the next event, and with a {@link ConsensusException} if the replica
+     * stops or is removed, or refuses the place as {@link #readAt} does.
+     */
+    public Flow.Publisher<FeedEvent<Bytes, Bytes>> feed(FeedPlace after) {
+        Objects.requireNonNull(after, "after");
+        return subscriber ->
+                sessions.subscribe(
+                        after,
+                        Objects.requireNonNull(subscriber, "subscriber"),
+                        callbacks.newLane());
     }
 
     Callbacks callbacks() {

@@ -11,6 +11,8 @@ import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -217,6 +219,14 @@ public interface ReplicaRuntime {
 
         HistoryStatus status();
 
+        /**
+         * The ID in the {@link #status}, and then all that the history may have had at any node;
+         * none while this node has no history.
+         */
+        default List<String> historyIds() {
+            return status().id().stream().toList();
+        }
+
         /** As {@link Replica#transportChange}. */
         default Optional<TransportChangeStatus> transportChange() {
             return Optional.empty();
@@ -346,6 +356,30 @@ public interface ReplicaRuntime {
         /** As {@link Replica#submit(String, Bytes)}; the key is null if there is none. */
         CompletionStage<Bytes> submit(@Nullable String key, Bytes command);
 
+        /**
+         * As {@link Replica#submitWithPosition(String, Bytes)}; the key is null if there is none.
+         */
+        default CompletionStage<Positioned<Bytes>> submitWithPosition(
+                @Nullable String key, Bytes command) {
+            return CompletableFuture.failedStage(NoSessions.MISSING.asException());
+        }
+
+        default Positions positions() {
+            throw NoSessions.MISSING.asException();
+        }
+
+        /**
+         * Subscribes to {@link Replica#feed}.
+         *
+         * @param executor runs the subscriber's methods
+         */
+        default void subscribe(
+                FeedPlace after,
+                Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber,
+                Executor executor) {
+            throw NoSessions.MISSING.asException();
+        }
+
         /** As {@link Replica#propose}. */
         CompletionStage<ProposalResult> propose(Bytes command);
 
@@ -379,6 +413,27 @@ public interface ReplicaRuntime {
 
         @Override
         void close();
+    }
+
+    /**
+     * The positions of a replica's state. Internal.
+     *
+     * @hidden
+     */
+    interface Positions {
+        /** Completes when {@link Replica#readAt} may run its query, or with its refusal. */
+        CompletionStage<ReadResult> await(Position position);
+
+        /** The position with this index. Call it only after {@link #await} has succeeded once. */
+        Position at(long index);
+
+        /**
+         * Runs a query between two batches of commands, after {@link #await} has succeeded once.
+         *
+         * @param executor as for {@link StateLock#query}
+         */
+        <T extends @Nullable Object> CompletionStage<Positioned<T>> query(
+                Supplier<T> query, Executor executor);
     }
 
     /**

@@ -17,9 +17,11 @@ import org.jspecify.annotations.Nullable;
  * Prevents queries and changes of a state from running at the same time. A query never waits for
  * the lock, which would hold up the callbacks behind it. If the lock is held, the query is queued,
  * and the thread that holds the lock runs it afterwards. Changes and queries take turns, so neither
- * starves.
+ * starves. Internal.
+ *
+ * @hidden
  */
-final class StateLock {
+public final class StateLock {
 
     private static final int QUERIES_MAX = 1 << 16;
     private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -55,7 +57,7 @@ final class StateLock {
             new OverloadDetector(SubmitLimits.DEFAULT.timeout(), System::nanoTime);
 
     /** Waits for exclusive use of the state. */
-    void lock() {
+    public void lock() {
         permit.acquireUninterruptibly();
     }
 
@@ -64,7 +66,7 @@ final class StateLock {
         return !permit.hasQueuedThreads() && permit.tryAcquire();
     }
 
-    void unlock() {
+    public void unlock() {
         permit.release();
         runQueries();
     }
@@ -72,7 +74,7 @@ final class StateLock {
     /**
      * @param executor runs the next turn if this query is left over from one
      */
-    <T> CompletionStage<T> query(Supplier<T> body, Executor executor) {
+    public <T> CompletionStage<T> query(Supplier<T> body, Executor executor) {
         if (!hasQueued && tryLock()) {
             try {
                 return CompletableFuture.completedFuture(body.get());

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +62,10 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
     private final Map<Bytes, Optional<Bytes>> unwrittenRows = new LinkedHashMap<>();
 
     private volatile @Nullable Running<T> running;
+
+    /** The transaction that all queries of a thread share, within {@link #queryOneState}. */
+    @SuppressWarnings("ThreadLocalUsage") // A thread may query several state machines at once.
+    private final ThreadLocal<@Nullable T> reading = new ThreadLocal<>();
 
     /** Whether a change has failed halfway, so that the store's open batch is unknown. */
     private boolean isBroken;
@@ -124,13 +129,37 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
     public final <V extends @Nullable Object> V query(TransactionalStore.Query<T, V> query) {
         Running<T> here = runningHere();
         try {
-            return here == null ? store.query(query) : query.run(here.transaction);
+            T open = here == null ? reading.get() : here.transaction;
+            return open == null ? store.query(query) : query.run(open);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (Exception e) {
             if (here != null) {
                 throw TransactionalStateMachine.<RuntimeException>undeclared(e);
             }
+            throw ApplicationCode.unchecked(e);
+        }
+    }
+
+    /**
+     * Runs code whose calls of {@link #query} all see one state, and gives it that state's
+     * position. Empty if the store cannot tell the position.
+     */
+    final <V> Optional<V> queryOneState(LongFunction<V> code) {
+        try {
+            return store.queryWithPosition(
+                    position ->
+                            transaction -> {
+                                reading.set(transaction);
+                                try {
+                                    return code.apply(position);
+                                } finally {
+                                    reading.remove();
+                                }
+                            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (Exception e) {
             throw ApplicationCode.unchecked(e);
         }
     }

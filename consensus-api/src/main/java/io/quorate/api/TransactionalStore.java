@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +84,16 @@ public interface TransactionalStore<T> extends AutoCloseable {
      * Commands go on meanwhile.
      */
     <V extends @Nullable Object> V query(Query<T, V> query) throws Exception;
+
+    /**
+     * As {@link #query}, for a query that is created with the position of the state that it sees.
+     *
+     * @return the query's result. By default it is empty, and no query has run; the replica then
+     *     holds up its commands during each read with a position
+     */
+    default <V> Optional<V> queryWithPosition(LongFunction<Query<T, V>> query) throws Exception {
+        return Optional.empty();
+    }
 
     /**
      * As {@link StateMachine#prepareSnapshot}, for the committed state with its session rows. No

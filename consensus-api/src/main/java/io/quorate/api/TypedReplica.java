@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +33,45 @@ public final class TypedReplica<C, R> implements AutoCloseable {
 
     /** As {@link Replica#submit(Bytes)}. If the codec fails, nothing is submitted. */
     public CompletionStage<R> submit(C command) {
-        return submitEncoded(null, command);
+        return submitPlain(null, command);
     }
 
     /** As {@link Replica#submit(String, Bytes)}. If the codec fails, nothing is submitted. */
     public CompletionStage<R> submit(String key, C command) {
-        return submitEncoded(Objects.requireNonNull(key, "key"), command);
+        return submitPlain(Objects.requireNonNull(key, "key"), command);
     }
 
-    private CompletionStage<R> submitEncoded(@Nullable String key, C command) {
+    /** As {@link Replica#submitWithPosition(Bytes)}. If the codec fails, nothing is submitted. */
+    public CompletionStage<Positioned<R>> submitWithPosition(C command) {
+        return submitPositioned(null, command);
+    }
+
+    /**
+     * As {@link Replica#submitWithPosition(String, Bytes)}. If the codec fails, nothing is
+     * submitted.
+     */
+    public CompletionStage<Positioned<R>> submitWithPosition(String key, C command) {
+        return submitPositioned(Objects.requireNonNull(key, "key"), command);
+    }
+
+    private CompletionStage<R> submitPlain(@Nullable String key, C command) {
+        return submitEncoded(
+                command, encoded -> replica.submitChecked(key, encoded), state::decodeResult);
+    }
+
+    private CompletionStage<Positioned<R>> submitPositioned(@Nullable String key, C command) {
+        return submitEncoded(
+                command,
+                encoded -> replica.submitCheckedWithPosition(key, encoded),
+                result -> new Positioned<>(state.decodeResult(result.value()), result.position()));
+    }
+
+    /**
+     * @param <E> the encoded result
+     * @param <D> the decoded one
+     */
+    private <E, D> CompletionStage<D> submitEncoded(
+            C command, Function<Bytes, CompletionStage<E>> submit, Function<E, D> decode) {
         Bytes encoded;
         try {
             encoded = replica.code().get(() -> state.encodeCommand(command));
@@ -48,14 +80,13 @@ public final class TypedReplica<C, R> implements AutoCloseable {
             return CompletableFuture.failedStage(
                     new ConsensusException(new ConsensusError.Invalid(cause.toString()), cause));
         }
-        CompletableFuture<Bytes> submitted =
-                replica.submitChecked(key, encoded).toCompletableFuture();
+        CompletableFuture<E> submitted = submit.apply(encoded).toCompletableFuture();
         Callbacks.Target target = replica.callbacks().forCall();
-        CompletableFuture<R> result = target.newResult();
-        BiConsumer<Bytes, @Nullable Throwable> onDone =
-                (bytes, failure) -> {
+        CompletableFuture<D> result = target.newResult();
+        BiConsumer<E, @Nullable Throwable> onDone =
+                (value, failure) -> {
                     if (failure == null) {
-                        complete(result, encoded, bytes);
+                        complete(result, encoded, () -> decode.apply(value));
                     } else {
                         FutureFailure.fail(result, failure);
                     }
@@ -68,9 +99,9 @@ public final class TypedReplica<C, R> implements AutoCloseable {
         return result;
     }
 
-    private void complete(CompletableFuture<R> result, Bytes command, Bytes encoded) {
+    private <D> void complete(CompletableFuture<D> result, Bytes command, Supplier<D> decode) {
         try {
-            result.complete(replica.code().get(() -> state.decodeResult(encoded)));
+            result.complete(replica.code().get(decode));
         } catch (CommandFailedException e) {
             failWithCause(result, command, e);
         } catch (RuntimeException | Error e) {
@@ -80,7 +111,7 @@ public final class TypedReplica<C, R> implements AutoCloseable {
 
     /** The leader's result may arrive before this replica has executed the command itself. */
     private void failWithCause(
-            CompletableFuture<R> result, Bytes command, CommandFailedException failure) {
+            CompletableFuture<?> result, Bytes command, CommandFailedException failure) {
         Throwable known = state.causeOf(command, failure);
         if (known != null) {
             FutureFailure.fail(result, failure.initCause(known));
@@ -102,6 +133,26 @@ public final class TypedReplica<C, R> implements AutoCloseable {
     public <A extends @Nullable Object, V> CompletionStage<V> query(
             NamedQuery<A, V> query, A argument) {
         return replica.read(() -> state.answerQuery(query, argument));
+    }
+
+    /** As {@link Replica#readWithPosition(Supplier)}. */
+    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(
+            Supplier<T> query) {
+        return replica.readWithPosition(query);
+    }
+
+    /** As {@link Replica#readAt}. */
+    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readAt(
+            Position position, Supplier<T> query) {
+        return replica.readAt(position, query);
+    }
+
+    /**
+     * As {@link Replica#feed}. If a codec fails on an event, the feed ends there with {@link
+     * ConsensusError.Invalid}.
+     */
+    public Flow.Publisher<FeedEvent<C, R>> feed(FeedPlace after) {
+        return state.decodeFeed(replica.feed(after));
     }
 
     /** The replica, for its status and its engine. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A state in memory, whose commands and results have the application's own types. Use it through
@@ -246,6 +247,17 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
                     return query.get();
                 },
                 executor);
+    }
+
+    /** As {@link #runQuery}, for a caller that keeps commands away, and waits for other queries. */
+    final <T extends @Nullable Object> T runLocked(Supplier<T> query) {
+        lock.lock();
+        try {
+            checkIntact();
+            return query.get();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Does nothing by default. */

@@ -19,6 +19,9 @@
  *       BackgroundSave}, commands go on while a state in memory is saved.
  *   <li>Requests and their outcomes: {@link ProposalResult}, {@link ReadMode}, {@link ReadResult},
  *       {@link SubmitLimits}. {@link ConsensusError} has the reasons and the texts of failures.
+ *   <li>Positions and the feed: a result comes {@link Positioned}, with a {@link Position} that a
+ *       read can wait for. A {@link FeedSource} has a feed of {@link FeedEvent}s, which a reader
+ *       follows from a {@link FeedPlace}, unless it gets a {@link PlaceGoneException}.
  *   <li>Operating a group: {@link GroupAdmin}, {@link Membership}, {@link QuorumRule}, {@link
  *       FoundingRule}. Watching it: {@link EngineStatus}, {@link EngineEvent}, {@link NodeStatus},
  *       {@link BackupStatus}, {@link OperationProgress}, {@link Concern}. Changing its transport:

@@ -130,7 +130,8 @@ public final class Group implements AutoCloseable {
                                                 limits,
                                                 plan.newLanes("submit"),
                                                 plan.wallMillis,
-                                                owner)));
+                                                owner,
+                                                plan.historyIds)));
         database.ifPresent(created -> created.prepare(sessions.orElseThrow(), this::stopFor));
         this.digests = sessions.map(created -> parts.add(newDigests(created, plan.digestInterval)));
         this.scheduled = plan.schedule.map(schedule -> parts.add(newBackup(schedule)));

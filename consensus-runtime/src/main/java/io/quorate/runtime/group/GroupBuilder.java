@@ -13,8 +13,10 @@ import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.thread.CallbackPool;
+import io.quorate.runtime.position.HistoryNames;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -35,6 +37,7 @@ public final class GroupBuilder {
     Optional<Schedule> schedule = Optional.empty();
     Optional<CallbackPool> callbackPool = Optional.empty();
     Supplier<Optional<String>> history = Optional::empty;
+    Supplier<List<String>> historyIds = () -> history.get().stream().toList();
     Duration digestInterval = DigestInterval.MIN;
     LongSupplier wallMillis = System::currentTimeMillis;
     Function<String, Optional<String>> addressProblem = address -> Optional.empty();
@@ -118,6 +121,15 @@ public final class GroupBuilder {
      */
     public GroupBuilder joinPoints(Predicate<String> isOwn) {
         isOwnHistory = Optional.of(isOwn);
+        return this;
+    }
+
+    /**
+     * Sets the IDs by which positions name the history, as {@link HistoryNames} takes them. By
+     * default, that is the one of {@link #history}.
+     */
+    public GroupBuilder historyIds(Supplier<List<String>> ids) {
+        historyIds = ids;
         return this;
     }
 

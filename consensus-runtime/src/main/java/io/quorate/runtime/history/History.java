@@ -126,6 +126,14 @@ record History(
         return storages.stream().anyMatch(storage -> storage.incarnation().toString().equals(text));
     }
 
+    /** The ID, and then all others for which {@link #hasId} holds. */
+    List<String> ids() {
+        return Stream.concat(Stream.of(id), storages.stream().map(NodeStorage::incarnation))
+                .distinct()
+                .map(UUID::toString)
+                .toList();
+    }
+
     List<UUID> incarnationsOf(NodeId node) {
         return storages.stream()
                 .filter(storage -> storage.node().equals(node))

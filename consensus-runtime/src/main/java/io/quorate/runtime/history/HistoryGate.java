@@ -186,6 +186,11 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
                 store.history().map(history -> history.id().toString()), problems.reported());
     }
 
+    @Override
+    public List<String> historyIds() {
+        return store.history().map(History::ids).orElse(List.of());
+    }
+
     /**
      * Whether this node has a history, and {@code id}, from a peer's {@link #status}, does not name
      * it. Nodes that founded or upgraded at the same time have different IDs until they meet.

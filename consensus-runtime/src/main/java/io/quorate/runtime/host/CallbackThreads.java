@@ -7,9 +7,11 @@ import io.quorate.api.EngineListener;
 import io.quorate.runtime.host.thread.CallbackLane;
 import io.quorate.runtime.host.thread.CallbackPool;
 import java.time.Duration;
-import java.util.List;
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,7 +41,11 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
     private final CallbackPool pool;
     private final boolean ownsPool;
     private final CallbackLane results;
-    private final List<CallbackLane> lanes = new CopyOnWriteArrayList<>();
+
+    /** The lanes that closing waits for. A subscriber's lane goes with its subscription. */
+    private final Set<CallbackLane> lanes =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
     private final MemoryBudget.Share memory;
 
     /** The waiting results that exceed the share of memory. */
@@ -126,11 +132,17 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
         return uncounted.get() > 0 ? memory.overloaded() : results.refusal();
     }
 
-    /** Gives a listener its events in order, and holds up nothing else for it. */
-    public EngineListener wrap(EngineListener listener) {
+    @Override
+    public Executor newLane() {
         CallbackLane lane = newLane(1);
         lanes.add(lane);
-        return event -> lane.execute(() -> new Callback(null).run(() -> listener.onEvent(event)));
+        return task -> lane.execute(() -> new Callback(null).run(task));
+    }
+
+    /** Gives a listener its events in order, and holds up nothing else for it. */
+    public EngineListener wrap(EngineListener listener) {
+        Executor lane = newLane();
+        return event -> lane.execute(() -> listener.onEvent(event));
     }
 
     /** Waits briefly for the last results and events, unless a callback is closing the replica. */
@@ -138,7 +150,7 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
     public void close() {
         long deadline = System.nanoTime() + (CURRENT.get() == null ? CLOSE_NANOS : 0);
         try {
-            for (CallbackLane lane : lanes) {
+            for (CallbackLane lane : lanes.toArray(new CallbackLane[0])) {
                 lane.awaitIdle(deadline);
             }
         } catch (InterruptedException e) {

@@ -29,6 +29,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,12 +134,25 @@ final class HostedGroup implements ReplicaRuntime.Group {
                 .callbackPool(node.callbacks())
                 .backups(node.plan().folder())
                 .scheduledBackups(node.backups(), () -> withLineage(incarnation))
-                .history(() -> Optional.of(withLineage(gate.status().id().orElse(incarnation))));
+                .history(() -> Optional.of(withLineage(gate.status().id().orElse(incarnation))))
+                .historyIds(() -> historyIds(gate.historyIds(), incarnation));
+    }
+
+    /** A founder may take another lineage until it meets a peer, unless it decides alone. */
+    private List<String> historyIds(List<String> ofNode, String incarnation) {
+        NodeId self = group.context().self();
+        if (!admission.hasMet()
+                && !Membership.initial(founding.members()).voters().equals(List.of(self))) {
+            return List.of();
+        }
+        return Stream.concat(ofNode.stream(), Stream.of(incarnation))
+                .map(this::withLineage)
+                .toList();
     }
 
     /** An ID of the node, extended to tell this group from all its others, past and future. */
     private String withLineage(String id) {
-        Lineage lineage = catalog.get(number).lineage();
+        Lineage lineage = admission.lineage();
         return id
                 + "-group-"
                 + number

@@ -166,6 +166,7 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
                                 // history.
                                 .history(store::id)
                                 .joinPoints(gate::belongsTo)
+                                .historyIds(gate::historyIds)
                                 .addresses(plan.transport()::addressProblem)
                                 .build());
         group.engine().addListener(new EventLog());

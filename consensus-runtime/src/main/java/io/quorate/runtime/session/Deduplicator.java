@@ -26,7 +26,7 @@ final class Deduplicator {
 
     /** Receives the outcome of each call, on the apply thread. */
     interface Listener {
-        void onOutcome(long session, long sequence, Bytes outcome);
+        void onOutcome(long session, long sequence, Bytes outcome, long position);
     }
 
     /** The application's state. */
@@ -132,7 +132,11 @@ final class Deduplicator {
             }
             List<Bytes> outcomes = call(call, decisions, state);
             for (int i = 0; i < outcomes.size(); i++) {
-                listener.onOutcome(call.session(), call.sequence() + i, outcomes.get(i));
+                listener.onOutcome(
+                        call.session(),
+                        call.sequence() + i,
+                        outcomes.get(i),
+                        decisions.get(i).position());
             }
             return outcomes;
         }

@@ -7,8 +7,12 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.DurableStateMachine;
 import io.quorate.api.EngineContext;
+import io.quorate.api.EngineEvent;
+import io.quorate.api.FeedEvent;
+import io.quorate.api.FeedPlace;
 import io.quorate.api.MemberVersions;
 import io.quorate.api.NodeId;
+import io.quorate.api.Positioned;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
@@ -28,13 +32,19 @@ import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.MemoryBudget;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.position.HistoryNames;
+import io.quorate.runtime.position.ReplicaPositions;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +71,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
     private final Deduplicator deduplicator;
     private final PeerClocks clocks;
-    private final StateMachine stateMachine;
+    private final ReplicaPositions positions;
 
     /**
      * Whether the state machine has kept its state over a restart, but is not a {@link
@@ -89,12 +99,19 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
      */
     public ReplicaSessions(
             EngineContext context, SubmitLimits limits, Lanes lanes, LongSupplier wallMillis) {
-        this(context, limits, lanes, wallMillis, DatabaseOwner.NONE);
+        this(
+                context,
+                limits,
+                lanes,
+                wallMillis,
+                DatabaseOwner.NONE,
+                () -> List.of(context.cluster() + "-group-" + context.group()));
     }
 
     /**
-     * As the other constructor, with the owner of a state on disk. Internal.
+     * As the other constructor, with the owner of a state on disk, and a history. Internal.
      *
+     * @param historyIds as {@link HistoryNames} takes them
      * @hidden
      */
     public ReplicaSessions(
@@ -102,7 +119,8 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
             SubmitLimits limits,
             Lanes lanes,
             LongSupplier wallMillis,
-            DatabaseOwner owner) {
+            DatabaseOwner owner,
+            Supplier<List<String>> historyIds) {
         StateMachine state = context.stateMachine();
         SessionRows rows = new SessionRows(state instanceof DurableStateMachine);
         PositionMarker marker = PositionMarker.firstSession(context);
@@ -138,8 +156,16 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         lacksRows,
                         firstBlank::isSet);
         rememberOrder();
-        this.stateMachine =
-                code.wrap(code.get(() -> wrap(state, rows, deduplicator, marker::set, owner)));
+        this.positions =
+                new ReplicaPositions(
+                        code.wrap(
+                                code.get(
+                                        () -> wrap(state, rows, deduplicator, marker::set, owner))),
+                        new HistoryNames(historyIds, lanes::nanoTime),
+                        lanes,
+                        limits.timeout(),
+                        context.limits().pendingReadsMax(),
+                        deduplicator.context().feed());
 
         if (applied > 0) {
             deduplicator.onPlainCommands();
@@ -188,7 +214,8 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     public static StateMachine withSessions(StateMachine state) {
         SessionRows rows = new SessionRows(state instanceof DurableStateMachine);
         Deduplicator deduplicator =
-                new Deduplicator(state, rows, (session, sequence, outcome) -> {}, position -> {});
+                new Deduplicator(
+                        state, rows, (session, sequence, outcome, at) -> {}, position -> {});
         deduplicator.keys().heap().detach();
         return wrap(state, rows, deduplicator, position -> {}, DatabaseOwner.NONE);
     }
@@ -206,7 +233,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
     @Override
     public StateMachine stateMachine() {
-        return stateMachine;
+        return positions.stateMachine();
     }
 
     @Override
@@ -252,6 +279,13 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         reads,
                         versioning);
         link.listen(this::onRun);
+        engine.addListener(
+                event -> {
+                    if (event.kind() == EngineEvent.Kind.FAILED) {
+                        engine.status().failure().ifPresent(this::refuseReaders);
+                    }
+                });
+        engine.status().failure().ifPresent(this::refuseReaders);
         // The peers would otherwise go by the room of its last announcement for seconds.
         deduplicator
                 .keys()
@@ -293,14 +327,27 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
      * leader, but a large one may exceed the leader's payload limit. In that case, this completes
      * the command with the outcome from this node's own state machine.
      */
-    private void onApplied(long session, long sequence, Bytes outcome) {
-        if (!link.isSentByAll(outcome) && running != null) {
-            lanes.loop(() -> running().submitter.onOutcomes(Run.of(session, sequence, outcome)));
+    private void onApplied(long session, long sequence, Bytes outcome, long position) {
+        Running started = running;
+        if (started != null
+                && (started.submitter.onApplied(session, sequence, outcome, position)
+                        || !link.isSentByAll(outcome))) {
+            lanes.loop(() -> started.submitter.onOutcomes(Run.of(session, sequence, outcome)));
         }
     }
 
     @Override
     public CompletionStage<Bytes> submit(@Nullable String name, Bytes command) {
+        return submit(name, command, false).result();
+    }
+
+    @Override
+    public CompletionStage<Positioned<Bytes>> submitWithPosition(
+            @Nullable String name, Bytes command) {
+        return submit(name, command, true).resultWithPosition(positions);
+    }
+
+    private Submission submit(@Nullable String name, Bytes command, boolean needsPosition) {
         if (!hasSubmitted) {
             hasSubmitted = true;
         }
@@ -310,9 +357,20 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         : new SessionCommand.Key(
                                 limits.keyLifetime().toMillis(), keysMax(), Bytes.utf8(name));
         ConsensusError problem = problemOf(key, command);
-        return problem == null
-                ? running().versioning.submit(key, command, running().submitter)
-                : CompletableFuture.failedFuture(problem.asException());
+        if (problem != null) {
+            return Submission.refused(problem.asException());
+        }
+        Submission submission;
+        try {
+            submission = new Submission(key, command, deduplicator.context().requiredBy(command));
+        } catch (ConsensusException e) {
+            return Submission.refused(e);
+        }
+        if (needsPosition) {
+            submission.requirePosition();
+        }
+        running().versioning.submit(submission, running().submitter);
+        return submission;
     }
 
     private int keysMax() {
@@ -370,6 +428,22 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     }
 
     @Override
+    public ReplicaRuntime.Positions positions() {
+        return positions;
+    }
+
+    @Override
+    public void subscribe(
+            FeedPlace after,
+            Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber,
+            Executor executor) {
+        deduplicator
+                .context()
+                .feed()
+                .subscribe(after, subscriber, executor, positions, () -> suspension);
+    }
+
+    @Override
     public CompletionStage<ProposalResult> proposeBlank() {
         return running().proposer.proposeBlank(Set.of());
     }
@@ -424,6 +498,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     public void suspend(ConsensusError why) {
         suspension = why;
         running().submitter.giveUp(why);
+        deduplicator.context().feed().endAll(why);
     }
 
     /**
@@ -439,6 +514,12 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         running().submitter.fail(error);
         running().reads.fail(error);
         running().versioning.fail(error);
+        refuseReaders(error);
+    }
+
+    private void refuseReaders(ConsensusError error) {
+        positions.fail(error);
+        deduplicator.context().feed().endAll(error);
     }
 
     @Override

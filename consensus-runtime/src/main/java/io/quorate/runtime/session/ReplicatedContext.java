@@ -10,6 +10,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.VersionedStateMachine;
 import io.quorate.api.support.CommandBoundary;
 import io.quorate.api.support.FutureFailure;
+import io.quorate.runtime.feed.Feed;
 import io.quorate.runtime.session.TimerTable.Timer;
 import java.io.IOException;
 import java.time.Duration;
@@ -57,6 +58,7 @@ final class ReplicatedContext implements GroupContext {
     private final SessionRows rows;
     private final LongSupplier timeMillis;
     private final TimerTable timers;
+    private final Feed feed;
     private volatile Listener listener = new Listener() {};
     private volatile VersionTable versions = VersionTable.NONE;
     private volatile long firstDueMillis = TimerTable.NEVER;
@@ -80,12 +82,18 @@ final class ReplicatedContext implements GroupContext {
         this.rows = rows;
         this.timeMillis = timeMillis;
         this.timers = new TimerTable(rows);
+        this.feed = code.get(() -> new Feed(state));
     }
 
     // ---- for any thread ----
 
     StateVersion own() {
         return own;
+    }
+
+    /** Gets the commands and timers that the state machine executes. */
+    Feed feed() {
+        return feed;
     }
 
     VersionTable versions() {
@@ -131,9 +139,14 @@ final class ReplicatedContext implements GroupContext {
 
     /** Lets {@code machine} execute decisions: one by one if it has a context, else as a batch. */
     List<Bytes> execute(List<Decision> decisions, Function<List<Decision>, List<Bytes>> machine) {
-        if (!own.isDeclared()) {
-            return machine.apply(decisions);
-        }
+        List<Bytes> results =
+                own.isDeclared() ? executeEach(decisions, machine) : machine.apply(decisions);
+        feed.onExecuted(decisions, results);
+        return results;
+    }
+
+    private List<Bytes> executeEach(
+            List<Decision> decisions, Function<List<Decision>, List<Bytes>> machine) {
         List<Bytes> results = new ArrayList<>(decisions.size());
         for (Decision decision : decisions) {
             enter(decision.position(), () -> results.addAll(machine.apply(List.of(decision))));
@@ -191,6 +204,7 @@ final class ReplicatedContext implements GroupContext {
             Bytes name = timers.takeFirst(now);
             if (name != null) {
                 enter(at, () -> ((VersionedStateMachine) state).applyGroupTimer(name.toUtf8()));
+                feed.onTimer(at, name);
             }
         }
         publishFirstDue();

@@ -3,6 +3,10 @@ package io.quorate.runtime.session;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.Position;
+import io.quorate.api.Positioned;
+import io.quorate.api.ReadResult;
+import io.quorate.api.ReplicaRuntime;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +21,24 @@ final class Submission {
     private long deadlineNanos;
     private RetryTimer retry = RetryTimer.UNSENT;
     private volatile boolean isHeld;
+    private boolean needsPosition;
+
+    /** Where this replica has first applied a copy with a result; 0 until then. */
+    private volatile long position;
+
+    private boolean isAnswered;
 
     Submission(SessionCommand.@Nullable Key key, Bytes command, int requiredVersion) {
         this.requiredVersion = requiredVersion;
         this.key = key;
         this.command = command;
+    }
+
+    /** A command that is never sent. */
+    static Submission refused(ConsensusException why) {
+        Submission refused = new Submission(null, Bytes.EMPTY, 0);
+        refused.result.completeExceptionally(why);
+        return refused;
     }
 
     SessionCommand.@Nullable Key key() {
@@ -40,6 +57,37 @@ final class Submission {
         return result;
     }
 
+    /** The {@link #result} of a command that {@linkplain #requirePosition needs its position}. */
+    CompletableFuture<Positioned<Bytes>> resultWithPosition(ReplicaRuntime.Positions positions) {
+        CompletableFuture<Positioned<Bytes>> positioned = new CompletableFuture<>();
+        result.whenComplete(
+                (value, failure) -> {
+                    if (failure != null) {
+                        positioned.completeExceptionally(failure);
+                        return;
+                    }
+                    positions
+                            .await(Position.START)
+                            .thenAccept(
+                                    history -> {
+                                        if (history instanceof ReadResult.Refused refused) {
+                                            positioned.completeExceptionally(
+                                                    new ConsensusError.LeadershipLost(
+                                                                    "the command has taken effect, but this replica cannot name its position: "
+                                                                            + refused.error()
+                                                                                    .message())
+                                                            .asException());
+                                        } else {
+                                            positioned.complete(
+                                                    new Positioned<>(
+                                                            value, positions.at(position)));
+                                        }
+                                    });
+                });
+        positioned.whenComplete((value, failure) -> result.cancel(false));
+        return positioned;
+    }
+
     RetryTimer retry() {
         return retry;
     }
@@ -55,6 +103,32 @@ final class Submission {
 
     void setHeld(boolean held) {
         isHeld = held;
+    }
+
+    /** Makes the command wait until this replica has applied it. Call it before it is submitted. */
+    void requirePosition() {
+        needsPosition = true;
+    }
+
+    boolean lacksPosition() {
+        return needsPosition && position == 0;
+    }
+
+    long position() {
+        return position;
+    }
+
+    void setPosition(long applied) {
+        position = applied;
+    }
+
+    /** Whether the leader has reported a result while the position was missing. */
+    boolean isAnswered() {
+        return isAnswered;
+    }
+
+    void onAnswered() {
+        isAnswered = true;
     }
 
     long deadlineNanos() {

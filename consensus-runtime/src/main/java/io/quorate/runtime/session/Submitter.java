@@ -82,6 +82,9 @@ final class Submitter {
     private final ArrayDeque<Submission> queue = new ArrayDeque<>();
     private @Nullable ClientSession session;
 
+    /** The last session in which a command has needed its position. */
+    private volatile long positionedSession = NO_SESSION;
+
     /**
      * The sequence number of the request to open a session. It starts at a random value, so that a
      * late reply to a request from before a restart is not mistaken for the current reply.
@@ -246,6 +249,9 @@ final class Submitter {
                 continue;
             }
             long sequence = open.add(next);
+            if (next.lacksPosition()) {
+                positionedSession = open.id();
+            }
             next.setRetry(retry);
             if (batch == null || !batch.tryAdd(sequence, next)) {
                 batch = send(new CallBatch(view, open, sequence, next), view, actions);
@@ -325,6 +331,31 @@ final class Submitter {
         actions.forEach(Runnable::run);
     }
 
+    /**
+     * Gives a command that needs its position the one at which this replica has applied it.
+     * Outcomes carry none, so this works with a leader of any release. If a snapshot has covered
+     * the command instead, it is sent again as if its outcome were lost, and gets the position of
+     * that copy.
+     *
+     * @return whether the leader has already answered, so that the caller must pass on the outcome
+     */
+    boolean onApplied(long sessionId, long sequence, Bytes outcome, long position) {
+        if (sessionId != positionedSession) {
+            return false;
+        }
+        synchronized (this) {
+            Submission submission =
+                    session == null || session.id() != sessionId ? null : session.get(sequence);
+            if (submission == null
+                    || !submission.lacksPosition()
+                    || Outcome.decode(outcome).kind() != Outcome.Kind.APPLIED) {
+                return false;
+            }
+            submission.setPosition(position);
+            return submission.isAnswered();
+        }
+    }
+
     /** Schedules the commands that were late when a probe was sent, and that it has overtaken. */
     private static void retryLost(ClientSession open, long probedNanos, Route.View view) {
         open.forEach(
@@ -363,6 +394,10 @@ final class Submitter {
                 continue;
             }
             Outcome outcome = Outcome.decode(outcomes.bodies().get(i));
+            if (outcome.kind() == Outcome.Kind.APPLIED && submission.lacksPosition()) {
+                submission.onAnswered();
+                continue;
+            }
             switch (outcome.kind()) {
                 case RETRY, OPENED -> {
                     lastRefusal = outcome.detail().toUtf8();

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a running replica does for a state machine with a version: it announces the version, guards
@@ -107,16 +106,10 @@ final class Versioning implements ReplicatedContext.Listener {
      * Passes a command to the submitter, which sends it once all members have the version that it
      * requires.
      */
-    CompletionStage<Bytes> submit(
-            SessionCommand.@Nullable Key key, Bytes command, Submitter submitter) {
-        Submission submission;
-        try {
-            submission = new Submission(key, command, context.requiredBy(command));
-        } catch (ConsensusException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+    void submit(Submission submission, Submitter submitter) {
         if (check.isInUse(submission.requiredVersion())) {
-            return submitter.submit(submission);
+            submitter.submit(submission);
+            return;
         }
         submission.setHeld(true);
         submitter.submit(submission);
@@ -129,7 +122,6 @@ final class Versioning implements ReplicatedContext.Listener {
                             submission.setHeld(false);
                             submitter.flush();
                         });
-        return submission.result();
     }
 
     /**

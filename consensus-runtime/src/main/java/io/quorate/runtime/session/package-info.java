@@ -16,6 +16,7 @@
  *       fires the timers of the {@code TimerTable}.
  *   <li>Versions: {@code Versioning} and {@code VersionExchange} keep the {@code VersionTable}
  *       true, and {@code VersionCheck} refuses a command until all members have its version.
+ *   <li>Positions and the feed have packages of their own, {@code position} and {@code feed}.
  *   <li>Reading stored data without the state machine: {@link SubmittedCommands}, {@link
  *       SnapshotTime}.
  * </ul>

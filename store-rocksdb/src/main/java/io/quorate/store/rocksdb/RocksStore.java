@@ -14,6 +14,7 @@ import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvSnapshotFormat;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
+import io.quorate.kv.KvView;
 import io.quorate.kv.rocksdb.RocksKvStoreProvider;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -31,6 +32,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.StampedLock;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +47,10 @@ import org.jspecify.annotations.Nullable;
 public final class RocksStore implements TransactionalStore<KeyValues> {
 
     private final KvStore store;
+
+    /** Keeps a commit away while a view opens, which could otherwise exceed its position. */
+    private final StampedLock commits = new StampedLock();
+
     private final Batch batch = new Batch();
     private @Nullable Transaction command;
 
@@ -169,6 +178,16 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
     @Override
     public void commit(long position, Map<Bytes, Optional<Bytes>> sessionRows) throws IOException {
         sessionRows.forEach((key, value) -> batch.set(Layout.SESSIONS.concat(key), value));
+        Lock exclusive = commits.asWriteLock();
+        exclusive.lock();
+        try {
+            write(position);
+        } finally {
+            exclusive.unlock();
+        }
+    }
+
+    private void write(long position) throws IOException {
         call(
                 () -> {
                     List<KvOutcome> outcomes = store.apply(batch.take(position));
@@ -183,23 +202,42 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
 
     @Override
     public <V extends @Nullable Object> V query(Query<KeyValues, V> query) throws Exception {
-        return store.<Callable<V>>read(
-                        view -> {
-                            try (Transaction transaction =
-                                    new Transaction(new CommittedRows.OfView(view), null)) {
-                                V value =
-                                        query.run(
-                                                transaction.columnFamily(
-                                                        KvStore.DEFAULT_COLUMN_FAMILY));
-                                return () -> value;
-                            } catch (Exception e) {
-                                // The store must not take it for a failure of its own.
-                                return () -> {
-                                    throw e;
-                                };
-                            }
-                        })
-                .call();
+        return store.read(view -> run(query, view)).call();
+    }
+
+    @Override
+    public <V> Optional<V> queryWithPosition(LongFunction<Query<KeyValues, V>> query)
+            throws Exception {
+        AtomicBoolean isOpening = new AtomicBoolean(true);
+        long stamp = commits.readLock();
+        try {
+            return Optional.of(
+                    store.read(
+                                    view -> {
+                                        isOpening.set(false);
+                                        commits.unlockRead(stamp);
+                                        return run(query.apply(view.position()), view);
+                                    })
+                            .call());
+        } finally {
+            if (isOpening.get()) {
+                commits.unlockRead(stamp);
+            }
+        }
+    }
+
+    /** Returns what gives the query's result, or throws its exception. */
+    private static <V extends @Nullable Object> Callable<V> run(
+            Query<KeyValues, V> query, KvView view) {
+        try (Transaction transaction = new Transaction(new CommittedRows.OfView(view), null)) {
+            V value = query.run(transaction.columnFamily(KvStore.DEFAULT_COLUMN_FAMILY));
+            return () -> value;
+        } catch (Exception e) {
+            // The store must not take it for a failure of its own.
+            return () -> {
+                throw e;
+            };
+        }
     }
 
     @Override

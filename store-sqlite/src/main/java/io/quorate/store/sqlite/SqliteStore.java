@@ -14,7 +14,9 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConnection;
 
 /**
  * An SQLite database as the store of a {@link io.quorate.api.TransactionalStateMachine}. It may be
@@ -150,13 +152,23 @@ public final class SqliteStore implements TransactionalStore<Connection> {
 
     @Override
     public <V extends @Nullable Object> V query(Query<Connection, V> query) throws Exception {
-        return readers.<V, Exception>read(
-                connection -> {
-                    try (GuardedConnection guarded =
-                            new GuardedConnection(connection, tokens -> {})) {
-                        return query.run(guarded.connection());
-                    }
-                });
+        return readers.<V, Exception>read(connection -> run(query, connection));
+    }
+
+    @Override
+    public <V> Optional<V> queryWithPosition(LongFunction<Query<Connection, V>> query)
+            throws Exception {
+        return Optional.of(
+                readers.<V, Exception>read(
+                        connection ->
+                                run(query.apply(OwnTables.position(connection)), connection)));
+    }
+
+    private static <V extends @Nullable Object> V run(
+            Query<Connection, V> query, SQLiteConnection connection) throws Exception {
+        try (GuardedConnection guarded = new GuardedConnection(connection, tokens -> {})) {
+            return query.run(guarded.connection());
+        }
     }
 
     @Override

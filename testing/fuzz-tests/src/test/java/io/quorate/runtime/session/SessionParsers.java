@@ -85,7 +85,7 @@ public final class SessionParsers {
                                             new StateWithCommands.Writer(
                                                     OutputStream.nullOutputStream()),
                                             new SessionRows(false),
-                                            (session, sequence, outcome) -> {},
+                                            (session, sequence, outcome, at) -> {},
                                             position -> {});
                             try {
                                 tables.load(snapshot.rows(), snapshot.packedKeys());

@@ -1,0 +1,117 @@
+package io.quorate.runtime.feed;
+
+import io.quorate.api.FeedPlace;
+import io.quorate.api.PlaceGoneException;
+import io.quorate.api.Position;
+import io.quorate.runtime.Invariant;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest events of a replica, up to a number of bytes. Thread-safe.
+ *
+ * <p>Invariant: it holds every event after {@link #floor} up to {@link #end}, in order.
+ */
+final class FeedRing {
+    private static final int SLOTS_MIN = 16;
+    private static final int SLOTS_MAX = 1 << 30;
+
+    private final long bytesMax;
+
+    /** Its length is a power of two. */
+    private @Nullable Entry[] slots = new Entry[SLOTS_MIN];
+
+    private int head;
+    private int count;
+    private long bytes;
+    private Entry floor = Entry.after(0);
+    private long end;
+
+    FeedRing(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    /** Adds all events after the end, up to and including those at {@code index}. */
+    synchronized void append(List<Entry> events, long index) {
+        Invariant.check(
+                events.isEmpty() || events.get(0).index() > end,
+                "the feed has reached position %d, and gets an earlier event up to %d",
+                end,
+                index);
+        for (Entry event : events) {
+            add(event);
+            while (bytes > bytesMax || count == SLOTS_MAX) {
+                dropOldest();
+            }
+        }
+        end = Math.max(end, index);
+    }
+
+    private void add(Entry event) {
+        if (count == slots.length) {
+            @Nullable Entry[] larger = new Entry[2 * count];
+            for (int i = 0; i < count; i++) {
+                larger[i] = get(i);
+            }
+            slots = larger;
+            head = 0;
+        }
+        slots[slotOf(count++)] = event;
+        bytes += event.heapBytes();
+    }
+
+    private void dropOldest() {
+        Entry oldest = get(0);
+        floor = oldest.withoutEvent();
+        bytes -= oldest.heapBytes();
+        slots[head] = null;
+        head = slotOf(1);
+        count--;
+    }
+
+    /** Begins again at a state whose events are unknown. */
+    synchronized void restartAt(long index) {
+        slots = new Entry[SLOTS_MIN];
+        head = 0;
+        count = 0;
+        bytes = 0;
+        floor = Entry.after(index);
+        end = index;
+    }
+
+    /**
+     * The first event after a place; the end if no event lies before it; null if the place is not
+     * before the end.
+     *
+     * @throws PlaceGoneException if events after the place may be missing
+     */
+    synchronized @Nullable Entry next(Entry place, LongFunction<Position> positions) {
+        if (floor.isAfter(place)) {
+            FeedPlace oldest = floor.place(positions);
+            throw new PlaceGoneException(place.place(positions), oldest);
+        }
+        int low = 0;
+        for (int high = count; low < high; ) {
+            int middle = (low + high) >>> 1;
+            if (get(middle).isAfter(place)) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        if (low < count) {
+            return get(low);
+        }
+        return end > place.index() ? Entry.after(end) : null;
+    }
+
+    private Entry get(int offset) {
+        return Objects.requireNonNull(slots[slotOf(offset)]);
+    }
+
+    private int slotOf(int offset) {
+        return (head + offset) & (slots.length - 1);
+    }
+}

@@ -1,0 +1,88 @@
+package io.quorate.runtime.position;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Position;
+import io.quorate.api.Positioned;
+import io.quorate.api.ReadResult;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.StateMachine;
+import io.quorate.runtime.host.Lanes;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Names the positions of one replica's state, and lets reads wait for them. Thread-safe. */
+public final class ReplicaPositions implements ReplicaRuntime.Positions {
+    /** Is told on the apply thread when queries can see a new position. */
+    public interface Listener {
+        /** The state has applied everything up to this index, which may be an old one. */
+        void onApplied(long index);
+
+        /** The state has begun at this index, or a snapshot has replaced it. */
+        void onRestored(long index);
+    }
+
+    private final HistoryNames history;
+    private final PositionWaits waits;
+    private final TrackedStateMachine state;
+
+    /**
+     * @param timeout how long a read waits
+     * @param waitsMax how many reads may wait
+     */
+    public ReplicaPositions(
+            StateMachine state,
+            HistoryNames history,
+            Lanes lanes,
+            Duration timeout,
+            int waitsMax,
+            Listener listener) {
+        PositionWaits created = new PositionWaits(history, lanes, timeout, waitsMax);
+        Listener both =
+                new Listener() {
+                    @Override
+                    public void onApplied(long index) {
+                        listener.onApplied(index);
+                        created.onApplied(index);
+                    }
+
+                    @Override
+                    public void onRestored(long index) {
+                        listener.onRestored(index);
+                        created.onApplied(index);
+                    }
+                };
+        this.history = history;
+        this.waits = created;
+        this.state = new TrackedStateMachine(state, both);
+        both.onRestored(state.lastApplied());
+    }
+
+    /** The state machine to give to the engine. */
+    public StateMachine stateMachine() {
+        return state;
+    }
+
+    @Override
+    public CompletionStage<ReadResult> await(Position position) {
+        return waits.await(position);
+    }
+
+    @Override
+    public Position at(long index) {
+        return history.at(index);
+    }
+
+    @Override
+    public <T extends @Nullable Object> CompletionStage<Positioned<T>> query(
+            Supplier<T> query, Executor executor) {
+        return state.query(index -> new Positioned<>(query.get(), at(index)), executor);
+    }
+
+    /** Refuses the waiting reads and all later ones. */
+    public void fail(ConsensusError error) {
+        waits.fail(error);
+    }
+}
