@@ -10,6 +10,7 @@ import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.netty.channel.EventLoop;
+import io.quorate.admin.wire.BatchCodec;
 import io.quorate.kv.protocol.Callbacks;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
@@ -87,7 +88,7 @@ final class CallStream extends ClientCall.Listener<byte[]> {
 
         this.callbacks = callbacks;
 
-        this.stream = channel.newCall(BatchCodec.STREAM, CallOptions.DEFAULT.withExecutor(loop));
+        this.stream = channel.newCall(BatchMethod.STREAM, CallOptions.DEFAULT.withExecutor(loop));
         this.calls = new PendingCalls<>(loop, callbacks, this::send, sendUnary);
     }
 

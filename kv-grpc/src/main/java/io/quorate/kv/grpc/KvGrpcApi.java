@@ -38,9 +38,9 @@ final class KvGrpcApi implements GrpcApi {
         List<ServerServiceDefinition> services = new ArrayList<>();
         services.add(definition(GrpcMethods.SERVICE, KvMethod.all()));
         services.add(
-                ServerServiceDefinition.builder(BatchCodec.SERVICE)
+                ServerServiceDefinition.builder(BatchMethod.SERVICE)
                         .addMethod(
-                                BatchCodec.STREAM,
+                                BatchMethod.STREAM,
                                 withinShare((stream, headers) -> serve(stream, eventLoops)))
                         .build());
         if (context.administers()) {

@@ -2,6 +2,7 @@ package io.quorate.kv.grpc;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Message;
+import io.quorate.admin.wire.BatchCodec;
 import io.quorate.kv.v1.Answer;
 import io.quorate.kv.v1.ErrorDetail;
 import java.io.IOException;

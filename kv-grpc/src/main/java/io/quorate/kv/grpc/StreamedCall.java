@@ -3,6 +3,7 @@ package io.quorate.kv.grpc;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Message;
+import io.quorate.admin.wire.BatchCodec;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.PendingCall;
 import io.quorate.kv.v1.Call;

@@ -10,7 +10,7 @@
  *       adds an {@link Http1Service} at the same port.
  *   <li>A node's limits: {@link CallContext}, {@link ServedConnection}, {@code CallLimit}, {@code
  *       CallMemory}. {@link LongMessages} sends replies that are larger than the memory.
- *   <li>Both ends: {@code GrpcMethods}, {@code NamespaceMethods}, {@code BatchCodec}, {@code
+ *   <li>Both ends: {@code GrpcMethods}, {@code NamespaceMethods}, {@code BatchMethod}, {@code
  *       CallHeaders}, {@code GrpcErrors}.
  * </ul>
  */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.quorate.admin.wire.BatchCodec;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.v1.Answer;
 import io.quorate.kv.v1.AnswerBatch;

@@ -23,6 +23,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.quorate.admin.wire.BatchCodec;
 import io.quorate.kv.protocol.Callbacks;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
@@ -409,7 +410,7 @@ class CallStreamTest {
         HeadersMark headers = new HeadersMark();
         ClientCall<byte[], byte[]> second =
                 channel.newCall(
-                        BatchCodec.STREAM, CallOptions.DEFAULT.withStreamTracerFactory(headers));
+                        BatchMethod.STREAM, CallOptions.DEFAULT.withStreamTracerFactory(headers));
         second.start(late, new Metadata());
         second.request(10);
         await(() -> headers.sent);
@@ -500,7 +501,7 @@ class CallStreamTest {
     }
 
     private static ClientCall<byte[], byte[]> stream(ManagedChannel channel, LateReader reader) {
-        ClientCall<byte[], byte[]> call = channel.newCall(BatchCodec.STREAM, CallOptions.DEFAULT);
+        ClientCall<byte[], byte[]> call = channel.newCall(BatchMethod.STREAM, CallOptions.DEFAULT);
         call.start(reader, new Metadata());
         return call;
     }

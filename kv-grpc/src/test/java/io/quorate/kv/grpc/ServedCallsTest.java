@@ -44,7 +44,7 @@ class ServedCallsTest {
 
         @Override
         public MethodDescriptor<byte[], byte[]> getMethodDescriptor() {
-            return BatchCodec.STREAM;
+            return BatchMethod.STREAM;
         }
     }
 

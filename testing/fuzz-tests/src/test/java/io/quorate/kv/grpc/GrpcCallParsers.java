@@ -10,6 +10,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.concurrent.ImmediateEventExecutor;
+import io.quorate.admin.wire.BatchCodec;
 import io.quorate.api.Bytes;
 import io.quorate.fuzz.EmptyService;
 import io.quorate.fuzz.Parser;
@@ -125,7 +126,7 @@ public final class GrpcCallParsers {
 
         @Override
         public MethodDescriptor<byte[], byte[]> getMethodDescriptor() {
-            return BatchCodec.STREAM;
+            return BatchMethod.STREAM;
         }
 
         @Override

@@ -1,4 +1,4 @@
-package io.quorate.kv.grpc;
+package io.quorate.admin.wire;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
@@ -6,42 +6,28 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
-import io.grpc.Drainable;
-import io.grpc.KnownLength;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import io.quorate.kv.v1.CallBatch;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 
 /**
- * Encodes and decodes {@code CallBatch} and {@code AnswerBatch}, the messages of the shared call
- * stream. It produces Protobuf's wire format by hand, so that each nested request or reply is
- * serialized and parsed only once, and its bytes are not copied out of the batch.
+ * Encodes and decodes {@code CallBatch} and {@code AnswerBatch}, the messages of a stream that
+ * carries many calls, for keys or for an application. It produces Protobuf's wire format by hand,
+ * so that each nested request or reply is serialized and parsed only once, and its bytes are not
+ * copied out of the batch.
  */
-final class BatchCodec {
+public final class BatchCodec {
 
-    static final String SERVICE = "quorate.kv.v1.KvCalls";
-
-    static final MethodDescriptor<byte[], byte[]> STREAM =
-            MethodDescriptor.newBuilder(new BytesMarshaller(), new BytesMarshaller())
-                    .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
-                    .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Stream"))
-                    .build();
-
-    static final int ITEMS_MAX = 1_024;
+    public static final int ITEMS_MAX = 1_024;
 
     /**
      * The maximum size of a batch with several items. Every node accepts this size, whatever its
      * limits are.
      */
-    static final int BYTES_MAX = 60 << 10;
+    public static final int BYTES_MAX = 60 << 10;
 
     /**
      * The Protobuf field number of the calls in {@code CallBatch}, and also of the answers in
@@ -52,7 +38,7 @@ final class BatchCodec {
     private BatchCodec() {}
 
     /** A call or an answer that can be written into a batch. */
-    interface Item {
+    public interface Item {
 
         /** The encoded size, without the item's own tag and length. */
         int bytes();
@@ -61,7 +47,7 @@ final class BatchCodec {
     }
 
     /** Reads the fields of a call or an answer, to the end of {@code in}. */
-    interface ItemReader {
+    public interface ItemReader {
         void read(CodedInputStream in) throws IOException;
     }
 
@@ -69,7 +55,7 @@ final class BatchCodec {
      * Removes as many items from a queue as fit into one batch; at least one, unless the queue is
      * empty.
      */
-    static <T extends Item> List<T> gather(Queue<T> queue) {
+    public static <T extends Item> List<T> gather(Queue<T> queue) {
         List<T> batch = new ArrayList<>();
         int bytes = 0;
         for (T next = queue.peek(); next != null && batch.size() < ITEMS_MAX; next = queue.peek()) {
@@ -90,7 +76,7 @@ final class BatchCodec {
                 + bytes;
     }
 
-    static byte[] write(List<? extends Item> items) {
+    public static byte[] write(List<? extends Item> items) {
         int size = 0;
         for (Item item : items) {
             size += itemBytes(item);
@@ -116,7 +102,7 @@ final class BatchCodec {
      * @param others reads the fields that are not calls or answers
      * @throws IOException if the bytes are malformed, or hold too many items
      */
-    static void read(byte[] batch, ItemReader items, FieldReader others) throws IOException {
+    public static void read(byte[] batch, ItemReader items, FieldReader others) throws IOException {
         CodedInputStream in = aliasingInput(UnsafeByteOperations.unsafeWrap(batch));
         int count = 0;
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
@@ -134,7 +120,7 @@ final class BatchCodec {
     }
 
     /** Reads one field, or returns false if the field is unknown. */
-    interface FieldReader {
+    public interface FieldReader {
         boolean read(int tag, CodedInputStream in) throws IOException;
     }
 
@@ -145,7 +131,7 @@ final class BatchCodec {
      */
     // A message's parser returns messages of the same type.
     @SuppressWarnings("unchecked")
-    static <M extends Message> M parse(M kind, ByteString bytes) throws IOException {
+    public static <M extends Message> M parse(M kind, ByteString bytes) throws IOException {
         return (M) kind.getParserForType().parseFrom(aliasingInput(bytes));
     }
 
@@ -153,42 +139,5 @@ final class BatchCodec {
         CodedInputStream in = bytes.newCodedInput();
         in.enableAliasing(true);
         return in;
-    }
-
-    /**
-     * An input stream that gRPC can copy straight to its output. For any other kind of stream, gRPC
-     * allocates an 8 KiB buffer, however small the batch is.
-     */
-    private static final class DrainableBytes extends ByteArrayInputStream implements Drainable {
-        DrainableBytes(byte[] message) {
-            super(message);
-        }
-
-        @Override
-        public int drainTo(OutputStream target) throws IOException {
-            return (int) transferTo(target);
-        }
-    }
-
-    /** Passes encoded messages through unchanged. */
-    private static final class BytesMarshaller implements MethodDescriptor.Marshaller<byte[]> {
-        @Override
-        public InputStream stream(byte[] message) {
-            return new DrainableBytes(message);
-        }
-
-        @Override
-        public byte[] parse(InputStream stream) {
-            try {
-                return stream instanceof KnownLength
-                        ? stream.readNBytes(stream.available())
-                        : stream.readAllBytes();
-            } catch (IOException e) {
-                throw Status.INTERNAL
-                        .withDescription("a batch cannot be read")
-                        .withCause(e)
-                        .asRuntimeException();
-            }
-        }
     }
 }
