@@ -19,6 +19,9 @@ module io.quorate.runtime {
     exports io.quorate.runtime.backup to
             io.quorate.admin,
             io.quorate.backup;
+    exports io.quorate.runtime.caller to
+            io.quorate.admin,
+            io.quorate.simulator;
     exports io.quorate.runtime.digest to
             io.quorate.simulator;
     exports io.quorate.runtime.group to

@@ -22,8 +22,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionTable {
 
-    /** The most sessions at a time. */
+    /**
+     * The most sessions at a time. Those of remote callers, whose IDs are negative, count apart.
+     */
     public static final int SESSIONS_MAX = 10_000;
+
+    /** The heap that an outcome takes beside its bytes. */
+    private static final int OUTCOME_OVERHEAD_BYTES = 64;
 
     /** The maximum number of expired sessions that one command removes. */
     private static final int EXPIRED_PER_COMMAND = 4;
@@ -44,11 +49,17 @@ public final class SessionTable {
         void deleteOutcome(long id, long sequence);
     }
 
-    /** One session. Its ID is the position of the command that opened it. */
+    /**
+     * One session. Unless a remote caller has it, its ID is the position of the command that opened
+     * it.
+     */
     public static final class Session {
         private final long id;
         private final long timeoutMillis;
         private long lastMillis;
+
+        /** The heap that its outcomes take, if a remote caller has it. */
+        private long callerBytes;
 
         /**
          * The outcomes by sequence number. The window's floor is the highest sequence number that
@@ -107,6 +118,8 @@ public final class SessionTable {
                     Comparator.comparingLong(Session::deadlineMillis)
                             .thenComparingLong(Session::id));
     private long nowMillis;
+    private int callerSessions;
+    private long callerBytes;
 
     /**
      * Caches the session that {@link #find} returned last, since consecutive commands often belong
@@ -141,6 +154,8 @@ public final class SessionTable {
         sessions.clear();
         byDeadline.clear();
         recent = null;
+        callerSessions = 0;
+        callerBytes = 0;
         nowMillis = storedMillis;
     }
 
@@ -161,6 +176,7 @@ public final class SessionTable {
             throw new IllegalStateException("session " + session.id + " is opened twice");
         }
         byDeadline.add(session);
+        callerSessions += session.id < 0 ? 1 : 0;
         earliestDeadlineMillis = Math.min(earliestDeadlineMillis, session.deadlineMillis());
     }
 
@@ -193,7 +209,7 @@ public final class SessionTable {
      * @return false if there are {@link #SESSIONS_MAX} sessions already
      */
     public boolean open(long id, long timeoutMillis, Changes changes) {
-        if (sessions.size() >= SESSIONS_MAX) {
+        if ((id < 0 ? callerSessions : sessions.size() - callerSessions) >= SESSIONS_MAX) {
             return false;
         }
         Session session = new Session(id, timeoutMillis, nowMillis, 0);
@@ -213,6 +229,8 @@ public final class SessionTable {
         if (session != null) {
             recent = null;
             byDeadline.remove(session);
+            callerSessions -= id < 0 ? 1 : 0;
+            callerBytes -= session.callerBytes;
             session.forEachOutcome((outcome, sequence) -> changes.deleteOutcome(id, sequence));
             changes.deleteSession(id);
         }
@@ -235,6 +253,11 @@ public final class SessionTable {
             byDeadline.add(session);
         }
         if (acknowledged > session.acknowledged()) {
+            for (int i = 1;
+                    id < 0 && i <= Math.min(windowSize, acknowledged - session.acknowledged());
+                    i++) {
+                account(session, session.outcome(session.acknowledged() + i), -1);
+            }
             session.outcomes.raiseFloor(
                     acknowledged, sequence -> changes.deleteOutcome(id, sequence));
         }
@@ -276,6 +299,38 @@ public final class SessionTable {
                 id,
                 sequence);
         session.outcomes.put(sequence, outcome);
+        account(session, outcome, 1);
+    }
+
+    private void account(Session session, @Nullable Bytes outcome, int sign) {
+        if (session.id < 0 && outcome != null) {
+            long bytes = sign * ((long) OUTCOME_OVERHEAD_BYTES + outcome.size());
+            session.callerBytes += bytes;
+            callerBytes += bytes;
+        }
+    }
+
+    /**
+     * The heap that the outcomes of remote callers take. Internal.
+     *
+     * @hidden
+     */
+    public long callerBytes() {
+        return callerBytes;
+    }
+
+    /**
+     * Of the remote callers' sessions whose outcomes take at least the average, the ID of the one
+     * that expires first; 0 if callers have no session. Internal.
+     *
+     * @hidden
+     */
+    public long heavyCallerSession() {
+        return byDeadline.stream()
+                .filter(each -> each.id < 0 && each.callerBytes * callerSessions >= callerBytes)
+                .mapToLong(Session::id)
+                .findFirst()
+                .orElse(0);
     }
 
     private static void check(boolean holds, String template, long a, long b) {

@@ -102,6 +102,11 @@ public final class AdmissionQueue<T> {
         return attempt.result;
     }
 
+    /** As {@link SendWindow#onResult}. */
+    public synchronized void onResult(int bytes) {
+        window.onResult(bytes);
+    }
+
     /** Stops counting the attempts in flight, which a former leader may never answer. */
     public void onLeaderChanged() {
         synchronized (this) {

@@ -6,11 +6,14 @@ import io.quorate.api.NodeId;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * What the peers have said about themselves since this replica started. It follows each clock
@@ -23,9 +26,16 @@ final class Announcements {
      * @param keyBytes the heap that it can spare for idempotency keys
      * @param knowsOrder whether its build understands ordered calls
      * @param membershipVersion that of the members that it knows
+     * @param clientAddress that of its client port, or an empty text; absent if its build does not
+     *     know remote callers
      */
     private record Heard(
-            int version, long keyBytes, boolean knowsOrder, long membershipVersion, long atNanos) {}
+            int version,
+            long keyBytes,
+            boolean knowsOrder,
+            long membershipVersion,
+            Optional<String> clientAddress,
+            long atNanos) {}
 
     private final NodeId self;
     private final int ownVersion;
@@ -38,6 +48,8 @@ final class Announcements {
     private volatile boolean hasHeardAll;
 
     private volatile boolean mayOrder;
+    private volatile boolean haveCallersBegun;
+    private volatile Supplier<String> ownClientAddress = () -> "";
 
     Announcements(NodeId self, int ownVersion, LongSupplier ownKeyBytes, LongSupplier nanoTime) {
         this.self = self;
@@ -51,6 +63,10 @@ final class Announcements {
         out.writeLong(ownKeyBytes.getAsLong());
         out.writeBoolean(mayOrder);
         out.writeLong(membershipVersion);
+        out.writeBoolean(haveCallersBegun);
+        byte[] address = ownClientAddress.get().getBytes(StandardCharsets.UTF_8);
+        out.writeShort(address.length);
+        out.write(address);
     }
 
     synchronized void read(NodeId peer, ByteBuffer in) {
@@ -62,9 +78,54 @@ final class Announcements {
         if (knowsOrder && in.get() != 0) {
             onOrderBegun();
         }
-        heard.put(
-                peer, new Heard(version, keyBytes, knowsOrder, knowsOrder ? in.getLong() : 0, now));
+        long itsMembers = knowsOrder ? in.getLong() : 0;
+        heard.put(peer, new Heard(version, keyBytes, knowsOrder, itsMembers, readCallers(in), now));
         update();
+    }
+
+    private Optional<String> readCallers(ByteBuffer in) {
+        if (in.remaining() < 1 + Short.BYTES) {
+            return Optional.empty();
+        }
+        if (in.get() != 0) {
+            onCallersBegun();
+        }
+        byte[] address = new byte[Math.min(Short.toUnsignedInt(in.getShort()), in.remaining())];
+        in.get(address);
+        return Optional.of(new String(address, StandardCharsets.UTF_8));
+    }
+
+    /** Records that the group has applied the opening of a remote caller's session. */
+    void onCallersBegun() {
+        haveCallersBegun = true;
+        onOrderBegun();
+    }
+
+    boolean haveCallersBegun() {
+        return haveCallersBegun;
+    }
+
+    /** Whether a node's build knows remote callers; empty if it was not heard within this time. */
+    Optional<Boolean> knowsCallers(NodeId node, long withinNanos) {
+        return node.equals(self)
+                ? Optional.of(true)
+                : heardWithin(node, withinNanos).map(last -> last.clientAddress.isPresent());
+    }
+
+    void setClientAddress(Supplier<String> address) {
+        ownClientAddress = address;
+    }
+
+    /** The address of a node's client port; an empty text if none is known. */
+    String clientAddressOf(NodeId node) {
+        return node.equals(self)
+                ? ownClientAddress.get()
+                : heardWithin(node, Long.MAX_VALUE).flatMap(Heard::clientAddress).orElse("");
+    }
+
+    private Optional<Heard> heardWithin(NodeId peer, long nanos) {
+        return Optional.ofNullable(heard.get(peer))
+                .filter(last -> nanoTime.getAsLong() - last.atNanos <= nanos);
     }
 
     /** Names the members that {@link #hasHeardAll} is about. */
@@ -130,9 +191,6 @@ final class Announcements {
         if (node.equals(self)) {
             return OptionalInt.of(ownVersion);
         }
-        Heard last = heard.get(node);
-        return last != null && nanoTime.getAsLong() - last.atNanos <= withinNanos
-                ? OptionalInt.of(last.version)
-                : OptionalInt.empty();
+        return heardWithin(node, withinNanos).stream().mapToInt(Heard::version).findAny();
     }
 }

@@ -44,6 +44,7 @@ final class Deduplicator {
     private LongConsumer onOrderedCall = position -> {};
     private final SessionTable sessions = new SessionTable(SessionCommand.WINDOW_SIZE);
     private final IdempotencyKeys keys;
+    private final CallerSessions callers;
     private final ReplicatedContext context;
 
     /**
@@ -53,6 +54,7 @@ final class Deduplicator {
     private volatile long timeMillis;
 
     private volatile boolean hasPlainCommands;
+    private volatile boolean hasOpenedSession;
 
     /**
      * @param onBlank receives the position of each blank command, a no-op that the state machine
@@ -63,6 +65,7 @@ final class Deduplicator {
         this.rows = rows;
         this.listener = listener;
         this.keys = new IdempotencyKeys(rows);
+        this.callers = new CallerSessions(sessions, rows);
         this.context = new ReplicatedContext(machine, rows, this::timeMillis);
     }
 
@@ -73,6 +76,15 @@ final class Deduplicator {
 
     ReplicatedContext context() {
         return context;
+    }
+
+    CallerSessions callers() {
+        return callers;
+    }
+
+    /** Whether the state has never had a command or a session. Any thread may call this. */
+    boolean isNewGroup() {
+        return !hasPlainCommands && !hasOpenedSession;
     }
 
     IdempotencyKeys keys() {
@@ -132,17 +144,28 @@ final class Deduplicator {
             }
             List<Bytes> outcomes = call(call, decisions, state);
             for (int i = 0; i < outcomes.size(); i++) {
-                listener.onOutcome(
-                        call.session(),
-                        call.sequence() + i,
-                        outcomes.get(i),
-                        decisions.get(i).position());
+                long position = decisions.get(i).position();
+                if (CallerIds.isSession(call.session())) {
+                    callers.onOutcome(
+                            call.session(), call.sequence() + i, position, outcomes.get(i));
+                } else {
+                    listener.onOutcome(
+                            call.session(), call.sequence() + i, outcomes.get(i), position);
+                }
             }
             return outcomes;
         }
         if (command instanceof SessionCommand.Open open) {
             begin(open.timeMillis(), first.position(), state);
+            hasOpenedSession = true;
             return List.of(open(open, first.position()).encode());
+        }
+        if (command instanceof SessionCommand.OpenForCaller open) {
+            begin(open.timeMillis(), first.position(), state);
+            return List.of(callers.open(open, first.position()));
+        }
+        if (command instanceof SessionCommand.CloseForCaller close) {
+            return List.of(callers.close(close.session(), first.position()));
         }
         onBlank.accept(first.position());
         return List.of(Bytes.EMPTY);
@@ -387,6 +410,7 @@ final class Deduplicator {
                 (key, value) -> keys.load(SessionRows.packedKeyOf(key, value)));
         packedKeys.forEach(keys::load);
         keys.onLoaded();
+        callers.onLoaded();
         timeMillis = sessions.nowMillis();
         context.load(stored);
     }

@@ -67,7 +67,9 @@ final class IdempotencyKeys {
     }
 
     void onLoaded() {
-        lastCountMax = size() + size() / 8;
+        boolean hasCallers = byDeadline.stream().map(UsedKey::nameOf).anyMatch(CallerIds::isKey);
+        // Remote callers may fill only three quarters of the limit.
+        lastCountMax = size() + size() / (hasCallers ? 2 : 8);
     }
 
     void clear() {
@@ -120,7 +122,7 @@ final class IdempotencyKeys {
     /** Returns the encoded outcome for a key. Only the key's first use calls {@code execute}. */
     Bytes executeOnce(
             SessionCommand.Key key, Bytes command, long nowMillis, Supplier<Bytes> execute) {
-        lastCountMax = key.keysMax();
+        lastCountMax = key.keysMaxOfGroup();
         int checksum = checksum(command);
         byte[] packed = byName.get(key.name());
         if (packed != null) {

@@ -27,7 +27,9 @@ record Outcome(Kind kind, Bytes detail) {
         /** This attempt has failed, and another one may succeed; the detail says why. */
         RETRY,
         /** An ordered call has not run, since the one before it is missing. */
-        OUT_OF_ORDER
+        OUT_OF_ORDER,
+        /** The group has reached its limit of remote callers' sessions. */
+        TOO_MANY_SESSIONS
     }
 
     private static final List<Kind> KINDS = List.of(Kind.values());

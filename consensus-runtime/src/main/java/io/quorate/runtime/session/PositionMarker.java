@@ -21,6 +21,8 @@ final class PositionMarker {
     private static final int FIRST_BLANK_KEYS = (1 << 30) + (2 << 16);
     private static final int FIRST_ORDERED_KEYS = (1 << 30) + (9 << 16);
 
+    private static final int FIRST_CALLER_KEYS = (1 << 30) + (12 << 16);
+
     private final Storage storage;
     private final int key;
 
@@ -57,6 +59,11 @@ final class PositionMarker {
     /** The marker for the first ordered call, which proves that all members understand those. */
     static PositionMarker firstOrderedCall(EngineContext context) {
         return new PositionMarker(context.storage(), FIRST_ORDERED_KEYS + context.group());
+    }
+
+    /** As {@link #firstOrderedCall}, for the first session of a remote caller. */
+    static PositionMarker firstCaller(EngineContext context) {
+        return new PositionMarker(context.storage(), FIRST_CALLER_KEYS + context.group());
     }
 
     /** Stores the position durably, unless one is stored. Only the apply thread calls this. */

@@ -42,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -58,6 +59,8 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     private record Running(
             ConsensusEngine engine,
             SessionProposer proposer,
+            Route route,
+            MemoryBudget memory,
             Submitter submitter,
             AdmissionQueue<ProposalResult> proposals,
             ReadRetries reads,
@@ -86,6 +89,12 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     private volatile @Nullable ConsensusError suspension;
 
     private @Nullable ConsensusError failure;
+
+    /** The error for all requests, once the replica has failed or is closed. */
+    private volatile @Nullable ConsensusError refusal;
+
+    /** Null until a remote caller needs it. */
+    private volatile @Nullable CallerRelay callers;
 
     /**
      * Wraps the state machine of {@code context}, to add sessions to it.
@@ -156,6 +165,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         lacksRows,
                         firstBlank::isSet);
         rememberOrder();
+        listenToCallers();
         this.positions =
                 new ReplicaPositions(
                         code.wrap(
@@ -191,6 +201,35 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                     first.set(position);
                     clocks.announcements().onOrderBegun();
                 });
+    }
+
+    private void listenToCallers() {
+        PositionMarker first = PositionMarker.firstCaller(context);
+        if (first.isSet()) {
+            clocks.announcements().onCallersBegun();
+        }
+        deduplicator
+                .callers()
+                .setListener(
+                        new CallerSessions.Listener() {
+                            @Override
+                            public void onInUse(long position) {
+                                if (position > 0) {
+                                    first.set(position);
+                                }
+                                clocks.announcements().onCallersBegun();
+                            }
+
+                            @Override
+                            public void onOutcome(
+                                    long session, long sequence, long position, Bytes outcome) {
+                                CallerRelay relay = callers;
+                                if (relay != null) {
+                                    relay.attempts()
+                                            .onApplied(session, sequence, position, outcome);
+                                }
+                            }
+                        });
     }
 
     private static ForwardLink linkOf(EngineContext context) {
@@ -263,6 +302,8 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                 new Running(
                         engine,
                         proposer,
+                        route,
+                        memory,
                         new Submitter(
                                 route,
                                 lanes,
@@ -307,7 +348,13 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                     run,
                                     outcomes ->
                                             link.send(from, ForwardLink.Kind.OUTCOME, outcomes));
-            case OUTCOME -> running().submitter.onOutcomes(run);
+            case OUTCOME -> {
+                if (CallerIds.isSession(run.session())) {
+                    withAttempts(attempts -> attempts.onLeaderOutcomes(run));
+                } else {
+                    running().submitter.onOutcomes(run);
+                }
+            }
             case PROBE -> {
                 // Only forwarded calls have this kind; submit probes with a command.
             }
@@ -348,14 +395,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     }
 
     private Submission submit(@Nullable String name, Bytes command, boolean needsPosition) {
-        if (!hasSubmitted) {
-            hasSubmitted = true;
-        }
-        SessionCommand.Key key =
-                name == null
-                        ? null
-                        : new SessionCommand.Key(
-                                limits.keyLifetime().toMillis(), keysMax(), Bytes.utf8(name));
+        SessionCommand.Key key = name == null ? null : keyOf(Bytes.utf8(name));
         ConsensusError problem = problemOf(key, command);
         if (problem != null) {
             return Submission.refused(problem.asException());
@@ -369,8 +409,101 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         if (needsPosition) {
             submission.requirePosition();
         }
-        running().versioning.submit(submission, running().submitter);
+        send(submission);
         return submission;
+    }
+
+    /** Submits a command that has passed all checks. */
+    CompletionStage<Positioned<Bytes>> submitWithPosition(Submission submission) {
+        submission.requirePosition();
+        send(submission);
+        return submission.resultWithPosition(positions);
+    }
+
+    private void send(Submission submission) {
+        running().versioning.submit(submission, running().submitter);
+    }
+
+    SessionCommand.Key keyOf(Bytes name) {
+        return new SessionCommand.Key(limits.keyLifetime().toMillis(), keysMax(), name);
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    public CallerRelay callers() {
+        CallerRelay known = callers;
+        return known == null ? createCallers() : known;
+    }
+
+    private synchronized CallerRelay createCallers() {
+        CallerRelay relay = callers;
+        if (relay != null) {
+            return relay;
+        }
+        Running parts = running();
+        CallerAttempts attempts = new CallerAttempts(parts.route, lanes, limits.timeout());
+        Optional.ofNullable(refusal).ifPresent(attempts::fail);
+        relay =
+                new CallerRelay(
+                        this,
+                        deduplicator.callers(),
+                        parts.route,
+                        parts.versioning,
+                        new CallerSupport(
+                                parts.engine,
+                                deduplicator,
+                                clocks,
+                                parts.route,
+                                parts.versioning.polls()),
+                        attempts,
+                        new AdmissionQueue<>(
+                                parts.engine,
+                                context.limits(),
+                                new PendingLimit(context.limits(), parts.memory),
+                                lanes::nanoTime,
+                                (applied, failed) ->
+                                        failed == null
+                                                && applied.outcome().kind()
+                                                        != Outcome.Kind.OUT_OF_ORDER));
+        callers = relay;
+        return relay;
+    }
+
+    private void withAttempts(Consumer<CallerAttempts> action) {
+        CallerRelay relay = callers;
+        if (relay != null) {
+            action.accept(relay.attempts());
+        }
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    public ClientAddresses clientAddresses() {
+        return new ClientAddresses(running().engine, clocks, running().versioning.polls(), lanes);
+    }
+
+    /**
+     * Why this replica serves no request that needs the group. Internal.
+     *
+     * @hidden
+     */
+    public Optional<ConsensusError> stopReason() {
+        return Optional.ofNullable(refusal).or(() -> Optional.ofNullable(suspension));
+    }
+
+    /**
+     * The boundary to the state machine's code. Internal.
+     *
+     * @hidden
+     */
+    public ApplicationCode code() {
+        return code;
     }
 
     private int keysMax() {
@@ -378,7 +511,11 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         return deduplicator.keys().countMax(limits, heard.keyBytesMin(), heard.hasHeardAll());
     }
 
-    private @Nullable ConsensusError problemOf(SessionCommand.@Nullable Key key, Bytes command) {
+    /** Why a command cannot be submitted; null if it can. */
+    @Nullable ConsensusError problemOf(SessionCommand.@Nullable Key key, Bytes command) {
+        if (!hasSubmitted) {
+            hasSubmitted = true;
+        }
         ConsensusError suspended = suspension;
         if (suspended != null) {
             return suspended;
@@ -498,6 +635,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     public void suspend(ConsensusError why) {
         suspension = why;
         running().submitter.giveUp(why);
+        withAttempts(attempts -> attempts.giveUp(why));
         deduplicator.context().feed().endAll(why);
     }
 
@@ -511,6 +649,10 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     }
 
     private void refuseAll(ConsensusError error) {
+        synchronized (this) {
+            refusal = refusal == null ? error : refusal;
+        }
+        withAttempts(attempts -> attempts.fail(error));
         running().submitter.fail(error);
         running().reads.fail(error);
         running().versioning.fail(error);

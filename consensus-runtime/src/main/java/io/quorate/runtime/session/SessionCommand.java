@@ -1,6 +1,7 @@
 package io.quorate.runtime.session;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
 import io.quorate.api.Decision;
 import io.quorate.runtime.host.SessionMark;
 import java.nio.ByteBuffer;
@@ -32,6 +33,8 @@ sealed interface SessionCommand {
     byte KEYED_CALL = 3;
     byte ORDERED_CALL = 8;
     byte ORDERED_KEYED_CALL = 9;
+    byte OPEN_FOR_CALLER = 10;
+    byte CLOSE_FOR_CALLER = 11;
 
     Bytes encode();
 
@@ -51,6 +54,26 @@ sealed interface SessionCommand {
         public Bytes encode() {
             byte[] bytes = new byte[MARK.size() + 1 + 2 * Long.BYTES];
             header(OPEN, bytes).putLong(timeMillis).putLong(timeoutMillis);
+            return Bytes.wrap(bytes);
+        }
+    }
+
+    /** Opens a remote caller's session, whose ID is {@link CallerIds#session}. */
+    record OpenForCaller(long timeMillis, long timeoutMillis, long tag) implements SessionCommand {
+        @Override
+        public Bytes encode() {
+            byte[] bytes = new byte[MARK.size() + 1 + 3 * Long.BYTES];
+            header(OPEN_FOR_CALLER, bytes).putLong(timeMillis).putLong(timeoutMillis).putLong(tag);
+            return Bytes.wrap(bytes);
+        }
+    }
+
+    /** Ends a remote caller's session, if it is open. */
+    record CloseForCaller(long session) implements SessionCommand {
+        @Override
+        public Bytes encode() {
+            byte[] bytes = new byte[MARK.size() + 1 + Long.BYTES];
+            header(CLOSE_FOR_CALLER, bytes).putLong(session);
             return Bytes.wrap(bytes);
         }
     }
@@ -143,8 +166,28 @@ sealed interface SessionCommand {
      * lifetime and the number of such keys.
      */
     record Key(long lifetimeMillis, int keysMax, Bytes name) {
+        /** Remote callers leave the last quarter of the keys to the replicas. */
         Key asSent(long millis, int countMax) {
-            return new Key(lifetimeMillis + millis, countMax, name);
+            int allowed = CallerIds.isKey(name) ? countMax - countMax / 4 : countMax;
+            return new Key(lifetimeMillis + millis, allowed, name);
+        }
+
+        /** The limit that {@link #asSent} was given. */
+        int keysMaxOfGroup() {
+            return CallerIds.isKey(name)
+                    ? (int) Math.min(Integer.MAX_VALUE, keysMax * 4L / 3)
+                    : keysMax;
+        }
+
+        /** Why a command with this key was refused, for a final outcome other than a result. */
+        ConsensusError errorOf(Outcome.Kind kind) {
+            if (kind != Outcome.Kind.KEY_REUSED) {
+                return new ConsensusError.Overloaded("the number of idempotency keys", keysMax);
+            }
+            return new ConsensusError.Invalid(
+                    "the idempotency key "
+                            + (CallerIds.isKey(name) ? "" : "'" + name.toUtf8() + "' ")
+                            + "was already used, and its first command has taken effect; a retry must have the same bytes");
         }
     }
 
@@ -181,6 +224,13 @@ sealed interface SessionCommand {
                 requireSize(command, MARK.size() + 1 + 2 * Long.BYTES);
                 yield new Open(number(command, 0), number(command, 1));
             }
+            case OPEN_FOR_CALLER -> {
+                requireSize(command, MARK.size() + 1 + 3 * Long.BYTES);
+                yield new OpenForCaller(number(command, 0), number(command, 1), number(command, 2));
+            }
+            case CLOSE_FOR_CALLER ->
+                    new CloseForCaller(
+                            number(requireSize(command, MARK.size() + 1 + Long.BYTES), 0));
             case CALL, KEYED_CALL -> decodeCall(command, kind == KEYED_CALL, false);
             case ORDERED_CALL, ORDERED_KEYED_CALL ->
                     decodeCall(command, kind == ORDERED_KEYED_CALL, true);

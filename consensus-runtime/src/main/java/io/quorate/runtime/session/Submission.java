@@ -148,14 +148,8 @@ final class Submission {
     void complete(Outcome outcome) {
         if (key == null || outcome.kind() == Outcome.Kind.APPLIED) {
             result.complete(outcome.detail());
-        } else if (outcome.kind() == Outcome.Kind.KEY_REUSED) {
-            fail(
-                    new ConsensusError.Invalid(
-                            "the idempotency key '"
-                                    + key.name().toUtf8()
-                                    + "' was already used, and its first command has taken effect; a retry must have the same bytes"));
         } else {
-            fail(new ConsensusError.Overloaded("the number of idempotency keys", key.keysMax()));
+            fail(key.errorOf(outcome.kind()));
         }
     }
 

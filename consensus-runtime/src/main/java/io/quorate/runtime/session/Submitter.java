@@ -399,7 +399,7 @@ final class Submitter {
                 continue;
             }
             switch (outcome.kind()) {
-                case RETRY, OPENED -> {
+                case RETRY, OPENED, TOO_MANY_SESSIONS -> {
                     lastRefusal = outcome.detail().toUtf8();
                     open.retry(sequence, view.atNanos());
                 }

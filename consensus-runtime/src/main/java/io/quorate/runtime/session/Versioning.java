@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * What a running replica does for a state machine with a version: it announces the version, guards
@@ -122,6 +123,18 @@ final class Versioning implements ReplicatedContext.Listener {
                             submission.setHeld(false);
                             submitter.flush();
                         });
+    }
+
+    /** Starts an attempt once all members have the version that its command requires. */
+    <T> CompletionStage<T> whenAllowed(int required, Supplier<CompletionStage<T>> attempt) {
+        return check.isInUse(required)
+                ? attempt.get()
+                : check.await(required).thenCompose(allowed -> attempt.get());
+    }
+
+    /** Where commands wait for the members. They fail with {@link #fail}. */
+    Polls polls() {
+        return polls;
     }
 
     /**

@@ -17,6 +17,10 @@
  *   <li>Versions: {@code Versioning} and {@code VersionExchange} keep the {@code VersionTable}
  *       true, and {@code VersionCheck} refuses a command until all members have its version.
  *   <li>Positions and the feed have packages of their own, {@code position} and {@code feed}.
+ *   <li>Remote callers: {@link CallerRelay} turns each {@link CallerCommand} into one of the {@code
+ *       CallerAttempts}, once {@code CallerSupport} allows it. {@code CallerSessions} applies their
+ *       sessions, which {@code CallerIds} and {@code SessionTickets} tie to a user. {@link
+ *       ClientAddresses} tells where they can call.
  *   <li>Reading stored data without the state machine: {@link SubmittedCommands}, {@link
  *       SnapshotTime}.
  * </ul>

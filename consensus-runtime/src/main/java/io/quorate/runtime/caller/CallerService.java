@@ -1,0 +1,248 @@
+package io.quorate.runtime.caller;
+
+import io.quorate.api.AbstractTypedStateMachine;
+import io.quorate.api.Bytes;
+import io.quorate.api.CommandCheck;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.EncodedResult;
+import io.quorate.api.FeedEvent;
+import io.quorate.api.FeedPlace;
+import io.quorate.api.NodeId;
+import io.quorate.api.PlaceGoneException;
+import io.quorate.api.Position;
+import io.quorate.api.Positioned;
+import io.quorate.api.ReadMode;
+import io.quorate.api.Replica;
+import io.quorate.api.StateMachine;
+import io.quorate.api.VersionedStateMachine;
+import io.quorate.api.session.CallerFailure;
+import io.quorate.api.support.FutureFailure;
+import io.quorate.runtime.group.Group;
+import io.quorate.runtime.session.CallerCommand;
+import io.quorate.runtime.session.ReplicaSessions;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The calls of the client protocol at one replica. It has no state, no threads and no
+ * authorization: {@code user} is the name of a caller who may make the call. No method throws or
+ * blocks, and each stage fails with a {@link CallerFailure}. Thread-safe.
+ *
+ * <p>Invariant: a command is sent only after the state machine's own code has accepted its bytes.
+ */
+public final class CallerService {
+
+    /**
+     * A group as one of its replicas knows it.
+     *
+     * @param addresses of the members' client ports; an empty text where none is known
+     */
+    public record Members(NodeId self, Optional<NodeId> leader, Map<NodeId, String> addresses) {}
+
+    private final Group group;
+    private final ReplicaSessions sessions;
+    private final StateMachine state;
+    private final StateReads reads;
+    private final Decoding decoding;
+    private final LongSupplier random;
+
+    private CallerService(Group group, StateReads reads, Decoding decoding, LongSupplier random) {
+        this.group = group;
+        this.sessions = group.sessions().orElseThrow();
+        this.state = group.context().stateMachine();
+        this.reads = reads;
+        this.decoding = decoding;
+        this.random = random;
+    }
+
+    /**
+     * The service of an application's replica.
+     *
+     * @param random returns numbers that callers cannot guess
+     */
+    public static CallerService of(Replica replica, Decoding decoding, LongSupplier random) {
+        return new CallerService(
+                Group.of(replica), new StateReads.OfReplica(replica), decoding, random);
+    }
+
+    /** The service of a started group with sessions that runs on one thread, as in a simulation. */
+    public static CallerService inPlace(Group group, LongSupplier random) {
+        StateReads reads = new StateReads.InPlace(group.sessions().orElseThrow());
+        return new CallerService(group, reads, Decoding.IN_PLACE, random);
+    }
+
+    /** Makes the address of this replica's client port known. The supplier must not block. */
+    public void advertise(Supplier<String> address) {
+        sessions.clientAddresses().advertise(address);
+    }
+
+    public CompletionStage<Members> members() {
+        return answer(() -> sessions.clientAddresses().ofMembers().thenApply(this::membersAt));
+    }
+
+    private Members membersAt(Map<NodeId, String> addresses) {
+        return new Members(group.context().self(), group.engine().status().leader(), addresses);
+    }
+
+    /**
+     * Opens a session, and returns its text.
+     *
+     * @param timeoutMillis 0 for the default
+     */
+    public CompletionStage<String> openSession(String user, long timeoutMillis) {
+        return answer(() -> sessions.callers().open(user, random.getAsLong(), timeoutMillis));
+    }
+
+    public CompletionStage<?> closeSession(String user, String session) {
+        return answer(() -> sessions.callers().close(user, session));
+    }
+
+    public CompletionStage<Positioned<EncodedResult>> submit(String user, CallerCommand call) {
+        return answer(
+                () -> {
+                    sessions.callers().check(call);
+                    return decode("command", call.command(), this::accept)
+                            .thenCompose(version -> sessions.callers().submit(user, call, version))
+                            .thenApply(
+                                    done ->
+                                            new Positioned<>(
+                                                    resultOf(done.value()), done.position()));
+                });
+    }
+
+    /** Lets the state machine check a command, and returns the version that it requires. */
+    private int accept(Bytes command) {
+        if (state instanceof CommandCheck check) {
+            check.checkCommand(command);
+        } else if (!(state instanceof AbstractTypedStateMachine<?, ?>)) {
+            throw invalid(
+                    "the state machine is not typed, so it must implement CommandCheck to take commands from clients");
+        }
+        if (!(state instanceof VersionedStateMachine versioned)) {
+            return 0;
+        }
+        // A typed state machine decodes the command for this.
+        int required = Math.max(0, versioned.requiredVersionOf(command));
+        if (required > 0 && versioned.stateMachineVersion() == 0) {
+            throw invalid(
+                    "the command requires a version, but stateMachineVersion() declares none");
+        }
+        return required;
+    }
+
+    /** The result of a command, as the state machine has returned it, or as the feed has it. */
+    public EncodedResult resultOf(Bytes applied) {
+        return state instanceof AbstractTypedStateMachine<?, ?>
+                ? EncodedResult.parse(applied)
+                : EncodedResult.value(applied);
+    }
+
+    /** Runs a declared query with the freshness of {@code mode}. */
+    public CompletionStage<Positioned<EncodedResult>> query(
+            String name, Bytes argument, ReadMode mode) {
+        return answer(() -> bind(name, argument).thenCompose(query -> reads.read(mode, query)));
+    }
+
+    /** Runs a declared query once this replica has applied a position. */
+    public CompletionStage<Positioned<EncodedResult>> queryAt(
+            String name, Bytes argument, Position at) {
+        return answer(() -> bind(name, argument).thenCompose(query -> reads.readAt(at, query)));
+    }
+
+    private CompletionStage<Supplier<EncodedResult>> bind(String name, Bytes argument) {
+        if (!(state instanceof AbstractTypedStateMachine<?, ?> typed)) {
+            throw invalid("only a typed state machine declares queries");
+        }
+        return decode("argument", argument, bytes -> typed.bindQuery(name, bytes));
+    }
+
+    /** Even an {@link Error} only refuses the bytes: nothing has changed yet. */
+    private <T> CompletionStage<T> decode(String what, Bytes bytes, Function<Bytes, T> decoder) {
+        return decoding.run(
+                bytes.size(),
+                () -> {
+                    try {
+                        return sessions.code().get(() -> decoder.apply(bytes));
+                    } catch (Throwable e) {
+                        Throwable cause = FutureFailure.of(e);
+                        throw cause instanceof ConsensusException known
+                                        && known.error() instanceof ConsensusError.Invalid
+                                ? known
+                                : invalid(
+                                        "the state machine cannot decode the "
+                                                + what
+                                                + ": "
+                                                + cause);
+                    }
+                });
+    }
+
+    /**
+     * Subscribes to the feed. Pass its results to {@link #resultOf}, and its error to {@link
+     * #failureOf}.
+     *
+     * @param executor runs the subscriber's methods. It must neither block nor throw
+     */
+    public void follow(
+            FeedPlace after,
+            Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber,
+            Executor executor) {
+        sessions.subscribe(after, subscriber, executor);
+    }
+
+    private <T> CompletionStage<T> answer(Supplier<CompletionStage<T>> call) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        try {
+            call.get()
+                    .whenComplete(
+                            (value, failure) -> {
+                                if (failure == null) {
+                                    result.complete(value);
+                                } else {
+                                    result.completeExceptionally(failureOf(failure));
+                                }
+                            });
+        } catch (RuntimeException e) {
+            result.completeExceptionally(failureOf(e));
+        }
+        return result;
+    }
+
+    /**
+     * What a caller hears of a failure. Some errors say either that a request is wrong, or why this
+     * replica has stopped; in that case, another replica may serve it.
+     */
+    public CallerFailure failureOf(Throwable thrown) {
+        if (FutureFailure.of(thrown) instanceof PlaceGoneException gone) {
+            return CallerFailure.refused(
+                    CallerFailure.Code.PLACE_GONE, String.valueOf(gone.getMessage()));
+        }
+        CallerFailure failure = CallerFailure.of(thrown);
+        if (failure.code() != CallerFailure.Code.INVALID
+                && !(failure.error() instanceof ConsensusError.Mismatch)) {
+            return failure;
+        }
+        Optional<ConsensusError> stop =
+                sessions.stopReason().or(() -> group.engine().status().failure());
+        return stop.map(why -> CallerFailure.refused(CallerFailure.Code.UNAVAILABLE, why.message()))
+                .orElseGet(
+                        () ->
+                                new CallerFailure(
+                                        CallerFailure.Code.INVALID,
+                                        String.valueOf(failure.getMessage()),
+                                        failure.error(),
+                                        false));
+    }
+
+    private static ConsensusException invalid(String problem) {
+        return new ConsensusError.Invalid(problem).asException();
+    }
+}

@@ -1,0 +1,266 @@
+package io.quorate.runtime.session;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Position;
+import io.quorate.api.Positioned;
+import io.quorate.api.ReadResult;
+import io.quorate.api.SubmitLimits;
+import io.quorate.api.session.CallerFailure;
+import io.quorate.api.session.SessionTable;
+import io.quorate.api.support.FutureFailure;
+import io.quorate.runtime.admission.AdmissionQueue;
+import io.quorate.runtime.session.CallerAttempts.Applied;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the requests of remote callers into session commands. Its methods throw, or fail, with what
+ * {@link CallerFailure#of(Throwable)} takes. Thread-safe. Internal.
+ *
+ * <p>Invariant: a caller chooses only the command, and numbers that were checked here. The time,
+ * the limits and the {@link CallerIds} are this replica's.
+ *
+ * @hidden
+ */
+public final class CallerRelay {
+
+    private static final long TIMEOUT_MILLIS_MIN = 10_000;
+    private static final long TIMEOUT_MILLIS_USUAL = 300_000;
+    private static final long TIMEOUT_MILLIS_MAX = 3_600_000;
+    private static final long SEQUENCE_MAX = 1L << 62;
+
+    private final ReplicaSessions replica;
+    private final CallerSessions table;
+    private final Route route;
+    private final Versioning versioning;
+    private final CallerSupport support;
+    private final CallerAttempts attempts;
+    private final AdmissionQueue<Applied> queue;
+    private final SessionTickets tickets = new SessionTickets();
+    private final AtomicBoolean isClosingExcess = new AtomicBoolean();
+    private volatile boolean knowsHistory;
+
+    CallerRelay(
+            ReplicaSessions replica,
+            CallerSessions table,
+            Route route,
+            Versioning versioning,
+            CallerSupport support,
+            CallerAttempts attempts,
+            AdmissionQueue<Applied> queue) {
+        this.replica = replica;
+        this.table = table;
+        this.route = route;
+        this.versioning = versioning;
+        this.support = support;
+        this.attempts = attempts;
+        this.queue = queue;
+    }
+
+    CallerAttempts attempts() {
+        return attempts;
+    }
+
+    /**
+     * Opens a session, and returns the text by which this user names it.
+     *
+     * @param nonce a random number that other users cannot guess
+     * @param timeoutMillis 0 for the default
+     */
+    public CompletionStage<String> open(String user, long nonce, long timeoutMillis) {
+        long timeout = timeoutMillis == 0 ? TIMEOUT_MILLIS_USUAL : timeoutMillis;
+        if (timeout < TIMEOUT_MILLIS_MIN || timeout > TIMEOUT_MILLIS_MAX) {
+            throw invalid(
+                    "a session's timeout is from %d to %d ms, not %s",
+                    TIMEOUT_MILLIS_MIN, TIMEOUT_MILLIS_MAX, Long.toUnsignedString(timeout));
+        }
+        check(null, Bytes.EMPTY);
+        long tag = CallerIds.tag(user, nonce);
+        Function<Route.View, Bytes> open =
+                view ->
+                        new SessionCommand.OpenForCaller(
+                                        view.timestamp().orElseThrow(),
+                                        timeout + view.possibleJumpMillis(),
+                                        tag)
+                                .encode();
+        return admit(true, 0, () -> attempts.send(tag, 0, 0, open))
+                .thenApply(
+                        applied -> {
+                            if (applied.outcome().kind() != Outcome.Kind.OPENED) {
+                                throw new ConsensusError.Overloaded(
+                                                "the number of clients' sessions",
+                                                SessionTable.SESSIONS_MAX)
+                                        .asException();
+                            }
+                            return SessionTickets.of(nonce, applied.position());
+                        });
+    }
+
+    public CompletionStage<?> close(String user, String ticket) {
+        long session = tickets.sessionOf(user, ticket);
+        check(null, Bytes.EMPTY);
+        return admit(false, 0, () -> sendClose(session))
+                .handle(
+                        (closed, failure) -> {
+                            if (failure != null
+                                    && CallerFailure.of(failure).code()
+                                            != CallerFailure.Code.SESSION_EXPIRED) {
+                                throw FutureFailure.unchecked(failure);
+                            }
+                            return true;
+                        });
+    }
+
+    private CompletionStage<Applied> sendClose(long session) {
+        return attempts.send(
+                session, 0, 0, view -> new SessionCommand.CloseForCaller(session).encode());
+    }
+
+    /** Refuses a command for its numbers or its size, before the application's codec sees it. */
+    public void check(CallerCommand call) {
+        if (call.session().isEmpty()) {
+            if (call.sequence() != 0 || call.acknowledged() != 0 || call.isOrdered()) {
+                throw invalid("sequence, acknowledged and ordered need a session");
+            }
+        } else if (call.acknowledged() < 0
+                || call.sequence() > SEQUENCE_MAX
+                || call.sequence() <= call.acknowledged()
+                || call.sequence() - call.acknowledged() > CallerCommand.WINDOW_SIZE) {
+            throw invalid(
+                    "the sequence %s must be above acknowledged, %s, by 1 to %d",
+                    Long.toUnsignedString(call.sequence()),
+                    Long.toUnsignedString(call.acknowledged()),
+                    CallerCommand.WINDOW_SIZE);
+        }
+        int keyBytes = call.key().isEmpty() ? 0 : Bytes.utf8(call.key()).size();
+        if (keyBytes > SubmitLimits.KEY_BYTES_MAX) {
+            throw invalid(
+                    "an idempotency key has up to %d bytes, not %d",
+                    SubmitLimits.KEY_BYTES_MAX, keyBytes);
+        }
+        check(keyOf("", call), call.command());
+    }
+
+    private void check(SessionCommand.@Nullable Key key, Bytes command) {
+        ConsensusError problem = replica.problemOf(key, command);
+        if (problem != null) {
+            throw problem.asException();
+        }
+    }
+
+    private SessionCommand.@Nullable Key keyOf(String user, CallerCommand call) {
+        return call.key().isEmpty() ? null : replica.keyOf(CallerIds.key(user, call.key()));
+    }
+
+    /**
+     * Applies a command that has passed {@link #check(CallerCommand)} and the application's check.
+     * With a session, this makes one attempt. Without, it goes into the replica's own session.
+     */
+    public CompletionStage<Positioned<Bytes>> submit(
+            String user, CallerCommand call, int requiredVersion) {
+        SessionCommand.Key key = keyOf(user, call);
+        if (call.session().isEmpty()) {
+            return replica.submitWithPosition(new Submission(key, call.command(), requiredVersion));
+        }
+        long session = tickets.sessionOf(user, call.session());
+        limitKeptResults();
+        int bytes = call.command().size();
+        Function<Route.View, Bytes> encoder =
+                view ->
+                        ContextCommand.Requiring.wrap(
+                                requiredVersion, encode(session, key, call, view));
+        Supplier<CompletionStage<Applied>> send =
+                () -> attempts.send(session, call.sequence(), bytes, encoder);
+        return admit(false, bytes, () -> versioning.whenAllowed(requiredVersion, send))
+                .thenCompose(applied -> positioned(resultOf(applied.outcome(), key), applied));
+    }
+
+    private Bytes encode(
+            long session, SessionCommand.@Nullable Key key, CallerCommand call, Route.View view) {
+        return new SessionCommand.Call(
+                        view.timestamp().orElseThrow(),
+                        session,
+                        call.sequence(),
+                        call.acknowledged(),
+                        key == null ? null : key.asSent(view.possibleJumpMillis(), route.keysMax()),
+                        call.command(),
+                        call.isOrdered())
+                .encode();
+    }
+
+    private CompletionStage<Applied> admit(
+            boolean isOpening, int bytes, Supplier<CompletionStage<Applied>> send) {
+        return queue.pass(
+                bytes,
+                () ->
+                        support.isReady()
+                                ? send.get()
+                                : support.await(isOpening).thenCompose(ok -> send.get()));
+    }
+
+    /** Callers that never acknowledge would otherwise fill the heap of every replica. */
+    private void limitKeptResults() {
+        long excess = table.excessSession();
+        if (excess != 0 && support.isReady() && isClosingExcess.compareAndSet(false, true)) {
+            sendClose(excess).whenComplete((closed, failure) -> isClosingExcess.set(false));
+        }
+        if (table.isFull()) {
+            throw new ConsensusError.Overloaded(
+                            "the size of the results that clients have not acknowledged",
+                            2 * CallerSessions.KEPT_BYTES_MAX)
+                    .asException();
+        }
+    }
+
+    /** The network may deliver a further copy, so only a session's own record rules out effects. */
+    private Bytes resultOf(Outcome outcome, SessionCommand.@Nullable Key key) {
+        Outcome.Kind kind = outcome.kind();
+        if (kind == Outcome.Kind.APPLIED) {
+            queue.onResult(outcome.detail().size());
+            return outcome.detail();
+        }
+        if (kind == Outcome.Kind.SESSION_EXPIRED) {
+            throw CallerSupport.noSession();
+        }
+        if (kind == Outcome.Kind.OUT_OF_ORDER) {
+            throw CallerFailure.unknown(
+                    CallerFailure.Code.OUT_OF_ORDER, "the command before this one is missing");
+        }
+        if (kind == Outcome.Kind.RETRY || key == null) {
+            throw CallerFailure.unknown(
+                    CallerFailure.Code.UNAVAILABLE,
+                    "the sequence was already acknowledged, or used for another command");
+        }
+        throw key.asSent(0, route.keysMax()).errorOf(kind).asException();
+    }
+
+    private CompletionStage<Positioned<Bytes>> positioned(Bytes result, Applied applied) {
+        if (knowsHistory) {
+            return CompletableFuture.completedFuture(
+                    new Positioned<>(result, replica.positions().at(applied.position())));
+        }
+        return replica.positions()
+                .await(Position.START)
+                .thenCompose(
+                        history -> {
+                            if (history instanceof ReadResult.Refused refused) {
+                                throw CallerFailure.unknown(
+                                        CallerFailure.Code.UNAVAILABLE, refused.error().message());
+                            }
+                            knowsHistory = true;
+                            return positioned(result, applied);
+                        });
+    }
+
+    @SuppressWarnings("AnnotateFormatMethod") // Its annotation would be a further dependency.
+    private static RuntimeException invalid(String template, Object... values) {
+        return new ConsensusError.Invalid(String.format(Locale.ROOT, template, values))
+                .asException();
+    }
+}
