@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EncodedResult;
+import io.quorate.api.FeedPlace;
 import io.quorate.api.NodeId;
 import io.quorate.api.session.CallerFailure;
 import io.quorate.group.v1.Failure;
@@ -61,7 +62,9 @@ public final class GroupMessages {
                         .setMessage(CallFailure.bounded(String.valueOf(failure.getMessage())))
                         .setOutcomeUnknown(failure.isOutcomeUnknown());
         ConsensusError error = failure.error();
-        if (error instanceof ConsensusError.Overloaded full) {
+        if (failure.code() == CallerFailure.Code.PLACE_GONE) {
+            message.setSubject(failure.oldestPlace().toString());
+        } else if (error instanceof ConsensusError.Overloaded full) {
             message.setSubject(full.resource()).setLimit(full.limit());
         } else if (error instanceof ConsensusError.TooLarge large) {
             message.setSubject(large.what()).setLimit(large.limitBytes()).setSize(large.bytes());
@@ -81,8 +84,20 @@ public final class GroupMessages {
                         .filter(known -> known.name().equals(message.getCode()))
                         .findFirst()
                         .orElse(CallerFailure.Code.INTERNAL);
+        if (code == CallerFailure.Code.PLACE_GONE) {
+            return placeGone(message);
+        }
         return new CallerFailure(
                 code, message.getMessage(), errorOf(code, message), message.getOutcomeUnknown());
+    }
+
+    private static CallerFailure placeGone(Failure message) {
+        try {
+            return CallerFailure.placeGone(
+                    message.getMessage(), FeedPlace.parse(message.getSubject()));
+        } catch (IllegalArgumentException e) {
+            return CallerFailure.refused(CallerFailure.Code.INTERNAL, message.getMessage());
+        }
     }
 
     private static ConsensusError errorOf(CallerFailure.Code code, Failure message) {

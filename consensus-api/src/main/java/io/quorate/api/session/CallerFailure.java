@@ -2,6 +2,7 @@ package io.quorate.api.session;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.FeedPlace;
 import io.quorate.api.support.FutureFailure;
 
 /**
@@ -36,10 +37,21 @@ public final class CallerFailure extends RuntimeException {
     private final Code code;
     private final transient ConsensusError error;
     private final boolean isOutcomeUnknown;
+    private final transient FeedPlace oldestPlace;
 
     public CallerFailure(
             Code code, String message, ConsensusError error, boolean isOutcomeUnknown) {
+        this(code, message, error, isOutcomeUnknown, FeedPlace.START);
+    }
+
+    private CallerFailure(
+            Code code,
+            String message,
+            ConsensusError error,
+            boolean isOutcomeUnknown,
+            FeedPlace oldestPlace) {
         super(message, null, false, false);
+        this.oldestPlace = oldestPlace;
         this.code = code;
         this.error = error;
         this.isOutcomeUnknown = isOutcomeUnknown;
@@ -48,6 +60,12 @@ public final class CallerFailure extends RuntimeException {
     /** An attempt that has no effect, and never will. */
     public static CallerFailure refused(Code code, String message) {
         return new CallerFailure(code, message, new ConsensusError.Invalid(message), false);
+    }
+
+    /** A feed at a replica that holds only the events after {@code oldest}. */
+    public static CallerFailure placeGone(String message, FeedPlace oldest) {
+        return new CallerFailure(
+                Code.PLACE_GONE, message, new ConsensusError.Invalid(message), false, oldest);
     }
 
     /** An attempt that may have taken effect, or still may. */
@@ -105,6 +123,11 @@ public final class CallerFailure extends RuntimeException {
 
     public Code code() {
         return code;
+    }
+
+    /** For {@link Code#PLACE_GONE}, the oldest place at which the replica could resume. */
+    public FeedPlace oldestPlace() {
+        return oldestPlace;
     }
 
     /** The closest error of {@code submit}. */

@@ -222,8 +222,7 @@ public final class CallerService {
      */
     public CallerFailure failureOf(Throwable thrown) {
         if (FutureFailure.of(thrown) instanceof PlaceGoneException gone) {
-            return CallerFailure.refused(
-                    CallerFailure.Code.PLACE_GONE, String.valueOf(gone.getMessage()));
+            return CallerFailure.placeGone(String.valueOf(gone.getMessage()), gone.oldest());
         }
         CallerFailure failure = CallerFailure.of(thrown);
         if (failure.code() != CallerFailure.Code.INVALID
