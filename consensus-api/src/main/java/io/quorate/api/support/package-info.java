@@ -10,6 +10,7 @@
  *   <li>A {@link Spool} holds a saved state outside the heap, in a {@link SpoolFolder}.
  *   <li>{@link ApplyCost} and {@link RateWindow} bound what is in flight, and {@link
  *       OverloadDetector} what waits.
+ *   <li>A {@link SerialSubscription} hands a feed to its subscriber.
  *   <li>A {@link ThreadSet} has the threads of a part, and {@link OpenParts} closes parts.
  *   <li>An {@link AddressRace} connects to a host, whose addresses {@link HostLookups} finds.
  *       {@link BlockingSockets} makes its attempts with plain sockets.
