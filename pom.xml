@@ -1180,6 +1180,7 @@
                 <include>io/quorate/api/support/*.java</include>
                 <include>io/quorate/bench/*.java</include>
                 <include>io/quorate/kv/*.java</include>
+                <include>io/quorate/client/*.java</include>
                 <include>io/quorate/kv/client/*.java</include>
                 <include>io/quorate/kv/grpc/*.java</include>
                 <include>io/quorate/kv/health/*.java</include>

@@ -346,6 +346,7 @@
                 <include>io/quorate/api/*.java</include>
                 <include>io/quorate/api/session/*.java</include>
                 <include>io/quorate/api/support/*.java</include>
+                <include>io/quorate/client/*.java</include>
               </sourceFileIncludes>
             </configuration>
           </plugin>

@@ -7,6 +7,7 @@ module io.quorate.client {
     requires io.quorate.calls;
     requires io.grpc;
     requires io.grpc.netty;
+    requires io.grpc.protobuf;
     requires io.netty.common;
     requires io.netty.handler;
     requires io.netty.transport;
@@ -16,6 +17,7 @@ module io.quorate.client {
     requires com.google.common;
     requires io.netty.codec.http2;
 
+    exports io.quorate.client;
     exports io.quorate.client.channel to
             io.quorate.kv.grpc;
 }

@@ -56,11 +56,13 @@ public abstract class Node {
     }
 
     /** Whether a redirect to this node would be in vain, since it cannot be reached from here. */
-    public abstract boolean isLost();
+    public boolean isLost() {
+        return false;
+    }
 
     /** Closes the connections, and fails the calls in flight. It may be called again. */
     public abstract void close();
 
     /** Waits a bounded time for {@link #close} to finish. */
-    public abstract void awaitEnd() throws InterruptedException;
+    public void awaitEnd() throws InterruptedException {}
 }

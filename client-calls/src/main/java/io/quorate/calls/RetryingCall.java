@@ -155,10 +155,7 @@ public final class RetryingCall<N extends Node, A> {
         } else {
             node.onNoResponse(failure.isOutcomeUnknown());
         }
-        // The node may time out before the client does, so treat its TIMEOUT like no response.
-        if (!failure.isAnswer() || failure.kind() == Failure.Kind.TIMED_OUT) {
-            routes.avoid(route.endpoint());
-        }
+        routes.avoidAfter(route.endpoint(), failure);
     }
 
     private void onFailure(Route route, Failure failure) {

@@ -57,6 +57,11 @@ public final class Routes<N extends Node> {
         this.preferred = new Route(endpoints.get(0), !followsLeader, nanoTime.getAsLong());
     }
 
+    /** The timeout of one attempt of a call that may be retried at another node. */
+    public static long attemptTimeoutNanos(long callTimeoutNanos) {
+        return Math.max(SILENCE_NANOS_MAX, callTimeoutNanos / 4);
+    }
+
     long nanoTime() {
         return nanoTime.getAsLong();
     }
@@ -108,6 +113,14 @@ public final class Routes<N extends Node> {
     public void avoid(String endpoint) {
         if (followsLeader && preferred.endpoint().equals(endpoint)) {
             preferred = to(after(endpoint));
+        }
+    }
+
+    /** As {@link #avoid}, if the failure suggests that the node is in trouble. */
+    public void avoidAfter(String endpoint, Failure failure) {
+        // The node may time out before the client does, so treat its timeout like no response.
+        if (!failure.isAnswer() || failure.kind() == Failure.Kind.TIMED_OUT) {
+            avoid(endpoint);
         }
     }
 

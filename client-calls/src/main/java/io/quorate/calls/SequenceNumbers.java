@@ -34,6 +34,11 @@ public final class SequenceNumbers {
         return number;
     }
 
+    /** Whether the next number is within the window. */
+    public synchronized boolean hasRoom() {
+        return last - acknowledged() < windowSize;
+    }
+
     /** Records that the command with this number will not be sent again. */
     public void end(long number) {
         synchronized (this) {
@@ -62,8 +67,7 @@ public final class SequenceNumbers {
             @Nullable CompletableFuture<Long> first;
             long number;
             synchronized (this) {
-                boolean free = last - acknowledged() < windowSize;
-                first = free ? queue.poll() : null;
+                first = hasRoom() ? queue.poll() : null;
                 if (first == null) {
                     assigning = false;
                     return;

@@ -219,7 +219,7 @@ class ArchitectureTest {
                         "io.quorate.calls",
                         "io.quorate.api..",
                         "io.quorate.admin.wire",
-                        "io.quorate.kv.v1"));
+                        "io.quorate.group.v1"));
     }
 
     @Test

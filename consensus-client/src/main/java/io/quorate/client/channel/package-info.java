@@ -2,7 +2,8 @@
  * The gRPC channel from a client to one node, for the remote client and the key-value client.
  *
  * <p>Begin at {@link Channels}. {@link HostResolver} hands the endpoint to {@code RacingBalancer},
- * which connects it. {@link SentTracer} tells whether a request may have reached the node.
+ * which connects it. {@link SentTracer} tells whether a request may have reached the node, and
+ * {@link BytesMarshaller} carries batches that are encoded already.
  */
 @NullMarked
 package io.quorate.client.channel;

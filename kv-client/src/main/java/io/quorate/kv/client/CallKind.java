@@ -13,7 +13,7 @@ enum CallKind {
     DATA(RetryPolicy.Operation.CALL) {
         @Override
         long attemptTimeoutNanos(long callTimeoutNanos) {
-            return Math.max(Routes.SILENCE_NANOS_MAX, callTimeoutNanos / 4);
+            return Routes.attemptTimeoutNanos(callTimeoutNanos);
         }
 
         @Override

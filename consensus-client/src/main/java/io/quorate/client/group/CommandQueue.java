@@ -1,0 +1,201 @@
+package io.quorate.client.group;
+
+import com.google.protobuf.ByteString;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.support.OverloadDetector;
+import io.quorate.api.support.QueuedOnce;
+import io.quorate.group.v1.CloseSessionRequest;
+import io.quorate.group.v1.OpenSessionRequest;
+import io.quorate.group.v1.SubmitReply;
+import java.util.ArrayDeque;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands for one group. They wait here until a session is open, and its {@link Pipeline} has
+ * room.
+ *
+ * <p>Invariant: a command belongs to one session and has one number, in all its attempts. The
+ * numbers follow the order of submission.
+ */
+final class CommandQueue {
+
+    private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long SESSION_MILLIS_MIN = TimeUnit.MINUTES.toMillis(5);
+    private static final long SESSION_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
+
+    private final ClientHost host;
+    private final OptionalInt group;
+    private final PortCalls calls;
+    private final Runnable onFailOver;
+    private final long sessionMillis;
+    private final OverloadDetector detector;
+    private final QueuedOnce advance;
+    private final ArrayDeque<Command> queue = new ArrayDeque<>();
+    private @Nullable Pipeline pipeline;
+    private boolean isOpening;
+    private boolean isTicking;
+
+    /** When the group last confirmed that the session is open. */
+    private long confirmedNanos;
+
+    CommandQueue(ClientHost host, OptionalInt group, PortCalls calls, Runnable onFailOver) {
+        this.host = host;
+        this.group = group;
+        this.calls = calls;
+        this.onFailOver = onFailOver;
+        this.sessionMillis =
+                Math.min(
+                        SESSION_MILLIS_MAX,
+                        Math.max(SESSION_MILLIS_MIN, 8 * calls.timeout().toMillis()));
+        this.detector = new OverloadDetector(calls.timeout(), host::nanoTime);
+        this.advance = new QueuedOnce(host, this::advance);
+    }
+
+    void submit(String key, ByteString bytes, Receiver<SubmitReply> receiver) {
+        if (calls.isClosed()) {
+            receiver.onFailure(new ConsensusError.Closed().asException());
+        } else if (!detector.admits(queue.size())) {
+            receiver.onFailure(overloaded());
+        } else {
+            queue.add(
+                    new Command(key, bytes, host.nanoTime() + calls.timeout().toNanos(), receiver));
+            advance.request();
+        }
+    }
+
+    private void advance() {
+        long now = host.nanoTime();
+        if (pipeline != null) {
+            pipeline.resume();
+            onSucceeded(pipeline.takeSucceeded(), now);
+        }
+        replaceOldSession(now);
+        Pipeline open = pipeline;
+        dropOverdue(now);
+        while (open != null && !queue.isEmpty() && open.hasRoom()) {
+            open.add(queue.removeFirst());
+            dropOverdue(now);
+        }
+        if (open == null && !queue.isEmpty() && !isOpening) {
+            openSession();
+        }
+        if (!isTicking && (!queue.isEmpty() || (open != null && !open.isIdle()))) {
+            isTicking = true;
+            host.after(TICK_NANOS, this::tick);
+        }
+    }
+
+    private void tick() {
+        isTicking = false;
+        if (pipeline != null) {
+            pipeline.tick();
+        }
+        advance();
+    }
+
+    private void dropOverdue(long now) {
+        while (!queue.isEmpty() && queue.getFirst().isOver(now)) {
+            queue.removeFirst()
+                    .fail(
+                            calls.timedOut(
+                                    pipeline == null
+                                            ? "no session was opened: " + calls.lastProblem()
+                                            : pipeline.problem()));
+        }
+    }
+
+    private void onSucceeded(int count, long now) {
+        if (count == 0) {
+            return;
+        }
+        confirmedNanos = now;
+        long waited =
+                queue.isEmpty()
+                        ? 0
+                        : now + calls.timeout().toNanos() - queue.getFirst().deadlineNanos;
+        for (int left = detector.onSucceeded(count, queue.size(), waited, now); left > 0; left--) {
+            queue.removeLast().fail(overloaded());
+        }
+    }
+
+    private ConsensusException overloaded() {
+        return new ConsensusError.Overloaded("the client's queue of commands", detector.lengthMax())
+                .asException();
+    }
+
+    /** A session that expired with commands in flight would leave their outcomes unknown. */
+    private void replaceOldSession(long now) {
+        if (pipeline != null && pipeline.hasEnded()) {
+            pipeline = null;
+        } else if (pipeline != null
+                && pipeline.isIdle()
+                && now - confirmedNanos >= idleNanosMax()) {
+            closeSession();
+        }
+    }
+
+    private long idleNanosMax() {
+        return TimeUnit.MILLISECONDS.toNanos(sessionMillis) / 4;
+    }
+
+    /** Repeating this is harmless: a second session is never used, and expires. */
+    private void openSession() {
+        isOpening = true;
+        OpenSessionRequest.Builder request =
+                OpenSessionRequest.newBuilder().setTimeoutMillis(sessionMillis);
+        group.ifPresent(request::setGroup);
+        calls.call(PortMethod.OPEN_SESSION, request.build())
+                .whenComplete(
+                        (reply, failure) -> {
+                            isOpening = false;
+                            if (failure == null) {
+                                confirmedNanos = host.nanoTime();
+                                pipeline =
+                                        new Pipeline(
+                                                host,
+                                                calls,
+                                                new Session(group, reply.getSession()),
+                                                advance::request,
+                                                onFailOver);
+                            } else if (!(PortCalls.unwrap(failure).error()
+                                    instanceof ConsensusError.Timeout)) {
+                                failQueued(PortCalls.unwrap(failure));
+                            }
+                            advance.request();
+                        });
+    }
+
+    private void failQueued(ConsensusException failure) {
+        queue.forEach(command -> command.fail(failure));
+        queue.clear();
+    }
+
+    /** Frees the session's place in the group. If that fails, it expires. */
+    private CompletableFuture<?> closeSession() {
+        Pipeline open = pipeline;
+        pipeline = null;
+        if (open == null) {
+            return CompletableFuture.completedFuture(true);
+        }
+        open.end(new ConsensusError.Closed().asException());
+        CloseSessionRequest.Builder request =
+                CloseSessionRequest.newBuilder().setSession(open.sessionId());
+        group.ifPresent(request::setGroup);
+        return calls.callOnce(calls.routes().target(), PortMethod.CLOSE_SESSION, request.build());
+    }
+
+    /** Closes the session if it has been idle for long. */
+    void tidy() {
+        advance.request();
+    }
+
+    /** Fails all commands, and completes when the session is closed or that has failed. */
+    CompletableFuture<?> close() {
+        failQueued(new ConsensusError.Closed().asException());
+        return closeSession();
+    }
+}

@@ -1,0 +1,183 @@
+package io.quorate.client.group;
+
+import io.quorate.api.FeedPlace;
+import io.quorate.api.PlaceGoneException;
+import io.quorate.api.session.CallerFailure;
+import io.quorate.calls.Failure;
+import io.quorate.calls.Resumption;
+import io.quorate.calls.Retries;
+import io.quorate.group.v1.FeedEntry;
+import io.quorate.group.v1.FeedReply;
+import io.quorate.group.v1.FeedRequest;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches a group's feed, one reply for each {@link #request}, and resumes it at another replica
+ * after a failure.
+ *
+ * <p>Invariant: each stream begins at the place of the last entry that the sink has got.
+ */
+public final class FeedReader {
+
+    /** Receives the feed, on the loop. */
+    public interface Sink {
+
+        /** The answer to one request; never empty. */
+        void onEntries(List<FeedEntry> entries);
+
+        /**
+         * The feed has ended, with a {@code ConsensusException} or a {@code PlaceGoneException}.
+         */
+        void onFailure(RuntimeException failure);
+    }
+
+    private static final long PAUSE_MILLIS_MIN = 20;
+    private static final long PAUSE_MILLIS_MAX = 1_000;
+
+    private final ClientHost host;
+    private final PortCalls calls;
+    private final FeedRequest.Builder request;
+    private final Sink sink;
+    private final Consumer<FeedReader> onEnd;
+    private final Resumption resumption;
+
+    /** The endpoints that have failed since one said that the place is gone, with that one. */
+    private final Set<String> tried = new HashSet<>();
+
+    /** The oldest place of the replicas that lack the next entry; null if none has said so. */
+    private @Nullable FeedPlace gone;
+
+    private Connection.@Nullable FeedStream stream;
+    private Runnable cancelTimer = () -> {};
+    private int requested;
+    private boolean hasEnded;
+
+    FeedReader(
+            ClientHost host,
+            PortCalls calls,
+            FeedRequest.Builder request,
+            Sink sink,
+            Consumer<FeedReader> onEnd) {
+        this.host = host;
+        this.calls = calls;
+        this.request = request;
+        this.sink = sink;
+        this.onEnd = onEnd;
+        this.resumption =
+                new Resumption(
+                        calls.routes(),
+                        Retries.exponential(PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX, host.random()),
+                        calls.timeout().toNanos());
+    }
+
+    /** Asks for one more call of {@link Sink#onEntries}. */
+    public void request() {
+        requested++;
+        if (stream != null) {
+            stream.request();
+            watchSilence();
+        }
+    }
+
+    void open() {
+        if (hasEnded) {
+            return;
+        }
+        Connection.FeedStream opened =
+                calls.routes()
+                        .node(resumption.endpoint())
+                        .connection
+                        .follow(
+                                request.build(),
+                                new Connection.FeedListener() {
+                                    @Override
+                                    public void onReply(FeedReply reply) {
+                                        FeedReader.this.onReply(reply.getEntriesList());
+                                    }
+
+                                    @Override
+                                    public void onFailure(RuntimeException failure) {
+                                        failOver(PortCalls.failureOf(failure));
+                                    }
+                                });
+        stream = opened;
+        for (int i = 0; i < requested; i++) {
+            opened.request();
+        }
+        watchSilence();
+    }
+
+    private void onReply(List<FeedEntry> entries) {
+        resumption.onReply(!entries.isEmpty());
+        requested--;
+        if (entries.isEmpty()) {
+            request();
+            return;
+        }
+        gone = null;
+        tried.clear();
+        request.setAfter(entries.get(entries.size() - 1).getPlace());
+        watchSilence();
+        sink.onEntries(entries);
+    }
+
+    /** A replica that hangs, or is cut off from its group, sends no heartbeat. */
+    private void watchSilence() {
+        cancelTimer.run();
+        if (requested > 0) {
+            cancelTimer =
+                    host.after(
+                            Resumption.SILENCE_NANOS,
+                            () -> failOver(NoAnswer.silent(resumption.endpoint()).toFailure()));
+        }
+    }
+
+    private void failOver(Failure failure) {
+        closeStream();
+        if (failure.cause() instanceof CallerFailure answer
+                && answer.code() == CallerFailure.Code.PLACE_GONE) {
+            FeedPlace oldest = answer.oldestPlace();
+            gone = gone == null || gone.isAfter(oldest) ? oldest : gone;
+        } else if (!failure.isRetryable()) {
+            end(calls.exceptionOf(failure));
+            return;
+        }
+        if (gone != null) {
+            tried.add(resumption.endpoint());
+        }
+        boolean goesOn = resumption.failOver();
+        if (gone != null && (!goesOn || tried.containsAll(calls.routes().endpoints()))) {
+            end(new PlaceGoneException(FeedPlace.parse(request.getAfter()), gone));
+        } else if (goesOn) {
+            cancelTimer = host.after(resumption.retryAtNanos() - host.nanoTime(), this::open);
+        } else {
+            end(calls.exceptionOf(failure));
+        }
+    }
+
+    void end(RuntimeException failure) {
+        if (!hasEnded) {
+            cancel();
+            sink.onFailure(failure);
+        }
+    }
+
+    /** Ends the feed without telling the sink. */
+    public void cancel() {
+        hasEnded = true;
+        closeStream();
+        onEnd.accept(this);
+    }
+
+    private void closeStream() {
+        cancelTimer.run();
+        if (stream != null) {
+            stream.cancel();
+            stream = null;
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package io.quorate.client.group;
+
+import com.google.protobuf.ByteString;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.FeedPlace;
+import io.quorate.calls.Nodes;
+import io.quorate.calls.Routes;
+import io.quorate.group.v1.FeedRequest;
+import io.quorate.group.v1.QueryReply;
+import io.quorate.group.v1.QueryRequest;
+import io.quorate.group.v1.SubmitReply;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** The client of one group, in bytes. */
+public final class GroupClient {
+
+    private final ClientHost host;
+    private final OptionalInt group;
+
+    /** For what involves the leader. */
+    private final PortCalls atLeader;
+
+    /** For what a replica answers alone. They stay at the user's first endpoint until it fails. */
+    private final PortCalls nearby;
+
+    private final Discovery discovery;
+    private final CommandQueue commands;
+    private final Set<FeedReader> readers = new LinkedHashSet<>();
+
+    GroupClient(
+            ClientHost host,
+            Nodes<PortNode> nodes,
+            OptionalInt group,
+            List<String> seeds,
+            Duration timeout,
+            Runnable onEndpointDropped) {
+        this.host = host;
+        this.group = group;
+        this.atLeader =
+                new PortCalls(
+                        host,
+                        new Routes<>(nodes, seeds, true, host::mayCall, host::nanoTime),
+                        timeout);
+        this.nearby =
+                new PortCalls(
+                        host,
+                        new Routes<>(nodes, seeds, true, host::mayCall, host::nanoTime),
+                        timeout);
+        this.discovery =
+                new Discovery(host, group, seeds, atLeader, () -> onDiscovery(onEndpointDropped));
+        this.commands = new CommandQueue(host, group, atLeader, discovery::hurry);
+    }
+
+    void start() {
+        discovery.hurry();
+    }
+
+    private void onDiscovery(Runnable onEndpointDropped) {
+        List<String> before = nearby.routes().endpoints();
+        nearby.routes().setEndpoints(endpoints());
+        if (!endpoints().containsAll(before)) {
+            onEndpointDropped.run();
+        }
+        commands.tidy();
+    }
+
+    List<String> endpoints() {
+        return atLeader.routes().endpoints();
+    }
+
+    /**
+     * Applies a command exactly once, behind the earlier ones.
+     *
+     * @param key its idempotency key; empty for none
+     */
+    public void submit(String key, ByteString command, Receiver<SubmitReply> receiver) {
+        discovery.onUse();
+        commands.submit(key, command, receiver);
+    }
+
+    public void query(QueryRequest.Builder request, Receiver<QueryReply> receiver) {
+        group.ifPresent(request::setGroup);
+        boolean isLinearizable =
+                request.getFreshnessCase() == QueryRequest.FreshnessCase.FRESHNESS_NOT_SET;
+        if (isLinearizable) {
+            discovery.onUse();
+        }
+        (isLinearizable ? atLeader : nearby)
+                .call(PortMethod.QUERY, request.build())
+                .whenComplete(
+                        (reply, failure) -> {
+                            if (failure == null) {
+                                receiver.onReply(reply);
+                            } else {
+                                receiver.onFailure(PortCalls.unwrap(failure));
+                            }
+                        });
+    }
+
+    /**
+     * Follows the feed after a place. It begins once the members are known, since any may hold that
+     * place.
+     */
+    public FeedReader follow(FeedPlace place, FeedReader.Sink sink) {
+        FeedRequest.Builder request = FeedRequest.newBuilder().setAfter(place.toString());
+        group.ifPresent(request::setGroup);
+        FeedReader reader = new FeedReader(host, nearby, request, sink, readers::remove);
+        readers.add(reader);
+        if (nearby.isClosed()) {
+            reader.end(new ConsensusError.Closed().asException());
+        } else {
+            discovery.firstRound().thenRun(reader::open);
+        }
+        return reader;
+    }
+
+    /**
+     * Ends the commands, feeds and retries, and completes when the session is closed or that has
+     * failed.
+     */
+    CompletableFuture<?> close() {
+        CompletableFuture<?> sessionClosed = commands.close();
+        List.copyOf(readers)
+                .forEach(reader -> reader.end(new ConsensusError.Closed().asException()));
+        atLeader.close();
+        nearby.close();
+        return sessionClosed;
+    }
+}

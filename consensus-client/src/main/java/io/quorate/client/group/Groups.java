@@ -1,0 +1,72 @@
+package io.quorate.client.group;
+
+import io.quorate.calls.Nodes;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** The groups that one client calls, and the connections that they share. */
+public final class Groups {
+
+    /** How long the groups may take to close their sessions. */
+    private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final ClientHost host;
+    private final List<String> seeds;
+    private final Duration timeout;
+    private final Nodes<PortNode> nodes;
+    private final Map<OptionalInt, GroupClient> groups = new LinkedHashMap<>();
+    private boolean isClosed;
+
+    /** Any thread may call this. */
+    public Groups(ClientHost host, List<String> seeds, Duration timeout) {
+        this.host = host;
+        this.seeds = seeds;
+        this.timeout = timeout;
+        this.nodes = new Nodes<>(endpoint -> new PortNode(host, endpoint));
+    }
+
+    /**
+     * The client of a group, which is created at its first use.
+     *
+     * @param group empty for the only group of the ports
+     */
+    public GroupClient get(OptionalInt group) {
+        GroupClient client = groups.get(group);
+        if (client == null) {
+            client = new GroupClient(host, nodes, group, seeds, timeout, this::closeUnusedNodes);
+            groups.put(group, client);
+            if (isClosed) {
+                client.close();
+            }
+            client.start();
+        }
+        return client;
+    }
+
+    private void closeUnusedNodes() {
+        Set<String> used =
+                groups.values().stream()
+                        .flatMap(group -> group.endpoints().stream())
+                        .collect(Collectors.toSet());
+        nodes.retain(used::contains);
+    }
+
+    /** Ends all calls, and completes when the sessions and then the connections are closed. */
+    public CompletableFuture<?> close() {
+        isClosed = true;
+        CompletableFuture<?>[] sessions =
+                groups.values().stream()
+                        .map(GroupClient::close)
+                        .toArray(CompletableFuture<?>[]::new);
+        CompletableFuture<Void> done = CompletableFuture.allOf(sessions);
+        host.after(CLOSE_NANOS, () -> done.complete(null));
+        return done.whenComplete((closed, failure) -> nodes.close());
+    }
+}

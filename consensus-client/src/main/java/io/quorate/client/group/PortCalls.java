@@ -1,0 +1,205 @@
+package io.quorate.client.group;
+
+import com.google.protobuf.Message;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.session.CallerFailure;
+import io.quorate.api.support.FutureFailure;
+import io.quorate.calls.Client;
+import io.quorate.calls.Failure;
+import io.quorate.calls.OnUnknownOutcome;
+import io.quorate.calls.Request;
+import io.quorate.calls.Retries;
+import io.quorate.calls.RetryingCall;
+import io.quorate.calls.Routes;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Makes calls that are safe to repeat, at one replica of a group after the other. */
+final class PortCalls implements Client<PortNode> {
+
+    /** One attempt of a call. */
+    interface Attempt<A> {
+        CompletableFuture<A> make(PortNode node, long timeoutNanos);
+    }
+
+    private static final long PAUSE_MILLIS_MIN = 20;
+    private static final long PAUSE_MILLIS_MAX = 200;
+
+    private final ClientHost host;
+    private final Routes<PortNode> routes;
+    private final Duration timeout;
+    private final Retries retries;
+    private final Set<CompletableFuture<Void>> pauses = new LinkedHashSet<>();
+    private String lastProblem = "no replica has answered";
+    private boolean isClosed;
+
+    PortCalls(ClientHost host, Routes<PortNode> routes, Duration timeout) {
+        this.host = host;
+        this.routes = routes;
+        this.timeout = timeout;
+        this.retries = Retries.exponential(PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX, host.random());
+    }
+
+    /** Retries a call for the timeout. It fails with a {@link ConsensusException}. */
+    <Q extends Message, A extends Message> CompletableFuture<A> call(
+            PortMethod<Q, A> method, Q request) {
+        return retry((node, nanos) -> limit(node.connection.call(method, request), node, nanos));
+    }
+
+    /** As {@link #call}, for any kind of attempt. */
+    <A> CompletableFuture<A> retry(Attempt<A> attempt) {
+        return new RetryingCall<>(
+                        this,
+                        new PortRequest<>(attempt),
+                        OnUnknownOutcome.IGNORE,
+                        host.nanoTime() + timeout.toNanos())
+                .start();
+    }
+
+    /** Makes one attempt at one replica. */
+    <Q extends Message, A extends Message> CompletableFuture<A> callOnce(
+            String endpoint, PortMethod<Q, A> method, Q request) {
+        PortNode node = routes.node(endpoint);
+        return limit(node.connection.call(method, request), node, attemptTimeoutNanos());
+    }
+
+    /** Fails the attempt itself once the timeout has passed. */
+    <A> CompletableFuture<A> limit(CompletableFuture<A> attempt, PortNode node, long timeoutNanos) {
+        Runnable cancel =
+                host.after(
+                        timeoutNanos,
+                        () -> attempt.completeExceptionally(NoAnswer.silent(node.endpoint)));
+        attempt.whenComplete((reply, failure) -> cancel.run());
+        return attempt;
+    }
+
+    /** Why the latest attempt of any call has failed. */
+    String lastProblem() {
+        return lastProblem;
+    }
+
+    Duration timeout() {
+        return timeout;
+    }
+
+    /** How long a replica may take before another is asked. */
+    long attemptTimeoutNanos() {
+        return Routes.attemptTimeoutNanos(timeout.toNanos());
+    }
+
+    /**
+     * Classifies the failure of an attempt. An overload goes to the user, since retries would add
+     * to it.
+     */
+    static Failure failureOf(Throwable thrown) {
+        if (FutureFailure.of(thrown) instanceof NoAnswer silence) {
+            return silence.toFailure();
+        }
+        CallerFailure answer = CallerFailure.of(thrown);
+        boolean isRetryable =
+                switch (answer.code()) {
+                    case UNAVAILABLE, TIMEOUT, OUT_OF_ORDER -> true;
+                    default -> false;
+                };
+        return new Failure(
+                answer.code() == CallerFailure.Code.TIMEOUT
+                        ? Failure.Kind.TIMED_OUT
+                        : Failure.Kind.REFUSED,
+                String.valueOf(answer.getMessage()),
+                answer.isOutcomeUnknown(),
+                isRetryable,
+                "",
+                answer);
+    }
+
+    /** The exception for a call whose last attempt has failed like this. */
+    ConsensusException exceptionOf(Failure last) {
+        return !last.isRetryable() && last.cause() instanceof CallerFailure answer
+                ? answer.error().asException()
+                : timedOut(last.message());
+    }
+
+    ConsensusException timedOut(String reason) {
+        return new ConsensusException(
+                new ConsensusError.Timeout(timeout), new IllegalStateException(reason));
+    }
+
+    /** The exception behind the failure of {@link #call}. */
+    static ConsensusException unwrap(Throwable failure) {
+        return (ConsensusException) FutureFailure.of(failure);
+    }
+
+    @Override
+    public Routes<PortNode> routes() {
+        return routes;
+    }
+
+    @Override
+    public CompletableFuture<Void> pause(long millis) {
+        CompletableFuture<Void> pause = new CompletableFuture<>();
+        pauses.add(pause);
+        host.after(
+                TimeUnit.MILLISECONDS.toNanos(millis),
+                () -> {
+                    pauses.remove(pause);
+                    pause.complete(null);
+                });
+        return pause;
+    }
+
+    @Override
+    public boolean isClosed() {
+        return isClosed;
+    }
+
+    /** Ends all retries. The attempts in flight end with their connections. */
+    void close() {
+        isClosed = true;
+        List.copyOf(pauses).forEach(pause -> pause.cancel(false));
+    }
+
+    private final class PortRequest<A> implements Request<PortNode, A> {
+
+        private final Attempt<A> attempt;
+
+        PortRequest(Attempt<A> attempt) {
+            this.attempt = attempt;
+        }
+
+        @Override
+        public CompletableFuture<A> send(PortNode node, boolean forwarded, long timeoutNanos) {
+            return attempt.make(node, timeoutNanos);
+        }
+
+        @Override
+        public long attemptTimeoutNanos() {
+            return PortCalls.this.attemptTimeoutNanos();
+        }
+
+        @Override
+        public Retries retries() {
+            return retries;
+        }
+
+        @Override
+        public Failure failureOf(Throwable thrown) {
+            Failure failure = PortCalls.failureOf(thrown);
+            lastProblem = failure.message();
+            return failure;
+        }
+
+        @Override
+        public RuntimeException exception(
+                @Nullable Failure failure, @Nullable String unknownOutcome) {
+            return failure == null || isClosed
+                    ? new ConsensusError.Closed().asException()
+                    : exceptionOf(failure);
+        }
+    }
+}

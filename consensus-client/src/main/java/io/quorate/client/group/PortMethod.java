@@ -1,0 +1,38 @@
+package io.quorate.client.group;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.quorate.group.v1.CloseSessionReply;
+import io.quorate.group.v1.CloseSessionRequest;
+import io.quorate.group.v1.MembersReply;
+import io.quorate.group.v1.MembersRequest;
+import io.quorate.group.v1.OpenSessionReply;
+import io.quorate.group.v1.OpenSessionRequest;
+import io.quorate.group.v1.QueryReply;
+import io.quorate.group.v1.QueryRequest;
+import io.quorate.group.v1.SubmitReply;
+import io.quorate.group.v1.SubmitRequest;
+
+/**
+ * A method of the client port that has one reply.
+ *
+ * @param reply any instance of its reply
+ * @param <Q> its request
+ * @param <A> its reply
+ */
+public record PortMethod<Q extends Message, A extends Message>(ByteString name, A reply) {
+
+    static final PortMethod<MembersRequest, MembersReply> MEMBERS =
+            new PortMethod<>(ByteString.copyFromUtf8("Members"), MembersReply.getDefaultInstance());
+    static final PortMethod<QueryRequest, QueryReply> QUERY =
+            new PortMethod<>(ByteString.copyFromUtf8("Query"), QueryReply.getDefaultInstance());
+    static final PortMethod<SubmitRequest, SubmitReply> SUBMIT =
+            new PortMethod<>(ByteString.copyFromUtf8("Submit"), SubmitReply.getDefaultInstance());
+    static final PortMethod<OpenSessionRequest, OpenSessionReply> OPEN_SESSION =
+            new PortMethod<>(
+                    ByteString.copyFromUtf8("OpenSession"), OpenSessionReply.getDefaultInstance());
+    static final PortMethod<CloseSessionRequest, CloseSessionReply> CLOSE_SESSION =
+            new PortMethod<>(
+                    ByteString.copyFromUtf8("CloseSession"),
+                    CloseSessionReply.getDefaultInstance());
+}

@@ -1,0 +1,88 @@
+package io.quorate.client.group;
+
+import io.quorate.api.ConsensusException;
+import io.quorate.calls.SequenceNumbers;
+import io.quorate.group.v1.SubmitReply;
+import io.quorate.group.v1.SubmitRequest;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A session that the group has opened, with its unfinished commands.
+ *
+ * <p>Invariant: a number is acknowledged only once it and all lower ones will not be sent again.
+ */
+final class Session {
+
+    /** How far the protocol lets a number be above the acknowledged ones. */
+    private static final int WINDOW_SIZE = 1_024;
+
+    /** The size of the unfinished commands, from which further ones wait. */
+    private static final long BYTES_MAX = 4 << 20;
+
+    private final String id;
+    private final SubmitRequest.Builder request;
+    private final SequenceNumbers numbers = new SequenceNumbers(WINDOW_SIZE);
+
+    /** In the order of their numbers. The first is unfinished. */
+    private final ArrayDeque<Command> commands = new ArrayDeque<>();
+
+    private long bytes;
+
+    Session(OptionalInt group, String id) {
+        this.id = id;
+        this.request = SubmitRequest.newBuilder().setSession(id).setOrdered(true);
+        group.ifPresent(request::setGroup);
+    }
+
+    String id() {
+        return id;
+    }
+
+    boolean hasRoom() {
+        return bytes < BYTES_MAX && numbers.hasRoom();
+    }
+
+    /** Gives a command its number, if there is {@linkplain #hasRoom room}. */
+    void add(Command command) {
+        command.sequence = numbers.next().join();
+        commands.add(command);
+        bytes += command.bytes.size();
+    }
+
+    SubmitRequest requestOf(Command command) {
+        return request.setCommand(command.bytes)
+                .setKey(command.key)
+                .setSequence(command.sequence)
+                .setAcknowledged(numbers.acknowledged())
+                .build();
+    }
+
+    /** The oldest unfinished command; null if there is none. */
+    @Nullable Command first() {
+        return commands.peek();
+    }
+
+    List<Command> unfinished() {
+        return commands.stream().filter(command -> !command.isFinished()).toList();
+    }
+
+    void succeed(Command command, SubmitReply reply) {
+        command.succeed(reply);
+        remove(command);
+    }
+
+    void fail(Command command, ConsensusException failure) {
+        command.fail(failure);
+        remove(command);
+    }
+
+    private void remove(Command command) {
+        numbers.end(command.sequence);
+        while (!commands.isEmpty() && commands.getFirst().isFinished()) {
+            bytes -= commands.removeFirst().bytes.size();
+        }
+    }
+}

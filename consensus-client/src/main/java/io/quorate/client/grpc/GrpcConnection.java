@@ -1,0 +1,141 @@
+package io.quorate.client.grpc;
+
+import com.google.protobuf.Message;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.quorate.client.channel.Channels;
+import io.quorate.client.group.Connection;
+import io.quorate.client.group.PortMethod;
+import io.quorate.group.v1.FeedReply;
+import io.quorate.group.v1.FeedRequest;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** The channel to one client port. All calls share one {@link CallStream}. Confined to the loop. */
+final class GrpcConnection implements Connection {
+
+    private final String endpoint;
+    private final ManagedChannel channel;
+    private final Credentials credentials;
+    private final Executor loop;
+    private @Nullable CallStream stream;
+
+    /** The token with which the stream was opened. */
+    private String streamToken = "";
+
+    GrpcConnection(
+            String endpoint, ManagedChannel channel, Credentials credentials, Executor loop) {
+        this.endpoint = endpoint;
+        this.channel = channel;
+        this.credentials = credentials;
+        this.loop = loop;
+    }
+
+    @Override
+    public <Q extends Message, A extends Message> CompletableFuture<A> call(
+            PortMethod<Q, A> method, Q request) {
+        String token = credentials.secret();
+        if (stream == null || !stream.takesCalls() || !token.equals(streamToken)) {
+            if (stream != null) {
+                stream.retire();
+            }
+            stream =
+                    new CallStream(
+                            endpoint, newCall(PortWire.STREAM), loop, this::whenDisconnected);
+            streamToken = token;
+            start(stream.call, stream, token);
+        }
+        return stream.add(method, request);
+    }
+
+    /**
+     * After a GOAWAY, for example from a proxy, a stream would stay on the old connection until
+     * that is cut.
+     */
+    private void whenDisconnected(Runnable task) {
+        channel.notifyWhenStateChanged(ConnectivityState.READY, task);
+    }
+
+    private <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method) {
+        Channels.reconnect(channel);
+        return Channels.newCall(method, CallOptions.DEFAULT, channel);
+    }
+
+    private <A> boolean start(
+            ClientCall<?, A> call, ClientCall.Listener<A> listener, String token) {
+        try {
+            call.start(listener, PortWire.headers(token));
+            return true;
+        } catch (RuntimeException e) {
+            // The channel may throw while it reconnects.
+            loop.execute(() -> listener.onClose(Status.fromThrowable(e), new Metadata()));
+            return false;
+        }
+    }
+
+    @Override
+    public FeedStream follow(FeedRequest request, FeedListener listener) {
+        FeedCall feed = new FeedCall(newCall(PortWire.FEED), listener);
+        feed.isOpen = start(feed.call, feed, credentials.secret());
+        if (feed.isOpen) {
+            feed.call.sendMessage(request);
+            feed.call.halfClose();
+        }
+        return feed;
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+    }
+
+    private final class FeedCall extends ClientCall.Listener<FeedReply> implements FeedStream {
+
+        final ClientCall<FeedRequest, FeedReply> call;
+        private final FeedListener listener;
+        boolean isOpen;
+        private boolean isCancelled;
+
+        FeedCall(ClientCall<FeedRequest, FeedReply> call, FeedListener listener) {
+            this.call = call;
+            this.listener = listener;
+        }
+
+        @Override
+        public void request() {
+            if (isOpen) {
+                call.request(1);
+            }
+        }
+
+        @Override
+        public void cancel() {
+            isCancelled = true;
+            if (isOpen) {
+                isOpen = false;
+                call.cancel("cancelled by the client", null);
+            }
+        }
+
+        @Override
+        public void onMessage(FeedReply reply) {
+            if (!isCancelled) {
+                listener.onReply(reply);
+            }
+        }
+
+        @Override
+        public void onClose(Status status, Metadata trailers) {
+            isOpen = false;
+            if (!isCancelled) {
+                listener.onFailure(PortWire.failureOf(endpoint, status, trailers));
+            }
+        }
+    }
+}

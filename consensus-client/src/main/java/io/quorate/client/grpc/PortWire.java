@@ -1,0 +1,93 @@
+package io.quorate.client.grpc;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.protobuf.ProtoUtils;
+import io.quorate.admin.wire.GroupMessages;
+import io.quorate.admin.wire.Headers;
+import io.quorate.client.channel.BytesMarshaller;
+import io.quorate.client.channel.Channels;
+import io.quorate.client.group.NoAnswer;
+import io.quorate.group.v1.Failure;
+import io.quorate.group.v1.FeedReply;
+import io.quorate.group.v1.FeedRequest;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The methods, headers and statuses of the client port, as gRPC carries them. */
+final class PortWire {
+
+    static final MethodDescriptor<byte[], byte[]> STREAM =
+            method(
+                    "Stream",
+                    MethodDescriptor.MethodType.BIDI_STREAMING,
+                    new BytesMarshaller(),
+                    new BytesMarshaller());
+
+    static final MethodDescriptor<FeedRequest, FeedReply> FEED =
+            method(
+                    "Feed",
+                    MethodDescriptor.MethodType.SERVER_STREAMING,
+                    ProtoUtils.marshaller(FeedRequest.getDefaultInstance()),
+                    ProtoUtils.marshaller(FeedReply.getDefaultInstance()));
+
+    private static final Metadata.Key<String> AUTHORIZATION =
+            Metadata.Key.of(Headers.AUTHORIZATION, Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<byte[]> ERROR =
+            Metadata.Key.of(Headers.ERROR, Metadata.BINARY_BYTE_MARSHALLER);
+
+    /** gRPC's own error for an oversized message has no status code of its own. */
+    private static final Pattern TOO_LARGE =
+            Pattern.compile("gRPC message exceeds maximum size (\\d{1,10}):");
+
+    private PortWire() {}
+
+    private static <Q, A> MethodDescriptor<Q, A> method(
+            String name,
+            MethodDescriptor.MethodType type,
+            MethodDescriptor.Marshaller<Q> requests,
+            MethodDescriptor.Marshaller<A> replies) {
+        return MethodDescriptor.newBuilder(requests, replies)
+                .setType(type)
+                .setFullMethodName(
+                        MethodDescriptor.generateFullMethodName(GroupMessages.SERVICE, name))
+                .build();
+    }
+
+    static Metadata headers(String token) {
+        Metadata headers = new Metadata();
+        if (!token.isEmpty()) {
+            headers.put(AUTHORIZATION, Headers.bearer(token));
+        }
+        return headers;
+    }
+
+    /** The failure, for what was never sent on it, of a stream that has ended. */
+    static RuntimeException failureOf(String endpoint, Status status, Metadata trailers) {
+        byte[] sent = trailers.get(ERROR);
+        try {
+            return sent == null
+                    ? NoAnswer.broken(endpoint, reason(status), false)
+                    : GroupMessages.failureOf(Failure.parseFrom(sent));
+        } catch (InvalidProtocolBufferException e) {
+            return NoAnswer.broken(endpoint, reason(status), false);
+        }
+    }
+
+    static String reason(Status status) {
+        return status.getCode() == Status.Code.UNIMPLEMENTED
+                ? "it is no client port; the admin port and the port for peers take no such calls"
+                : status.getCode() + ": " + Channels.reason(status);
+    }
+
+    /** The size limit of a message, if exceeding it has ended a stream. */
+    static OptionalLong exceededLimit(Status status) {
+        Matcher limit = TOO_LARGE.matcher(String.valueOf(status.getDescription()));
+        return status.getCode() == Status.Code.RESOURCE_EXHAUSTED && limit.lookingAt()
+                ? OptionalLong.of(Long.parseLong(limit.group(1)))
+                : OptionalLong.empty();
+    }
+}
