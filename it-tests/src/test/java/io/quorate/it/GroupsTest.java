@@ -112,6 +112,21 @@ class GroupsTest {
     }
 
     @Test
+    void aFounderThatHasMissedSeveralLivesEntersThePresentOne() throws IOException {
+        create(3);
+        for (int life = 1; life <= 3; life++) {
+            cluster.node(1).remove(5);
+            cluster.node(2).remove(5);
+            cluster.add(5, "raft", 1, 2);
+        }
+        join(cluster.submit(1, 5, "new"));
+
+        cluster.add(5, "raft", 3);
+
+        assertThat(cluster.commandsAt(3, 5)).containsExactly("new");
+    }
+
+    @Test
     void groupsReopenWithTheirEnginesAfterARestartOfAllNodes() throws IOException {
         create(3);
         List<String> engines = List.of("raft", "paxos", "raft", "paxos");

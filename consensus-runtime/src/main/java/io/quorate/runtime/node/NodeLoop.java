@@ -47,7 +47,6 @@ final class NodeLoop {
     private final long boot;
 
     private volatile boolean isStopped;
-    private long ticks;
 
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
@@ -252,16 +251,17 @@ final class NodeLoop {
         window.onTick();
         balancer.onTick(wakes.isBusy() || opening.isRapid(), now);
         wakes.onTick(now);
-        if (ticks++ % BUDGET_TICKS == 0) {
+        if (node.peers().ticks() % BUDGET_TICKS == 0) {
             logBudget.check();
         }
+        node.peers().onTick();
     }
 
     private void greetPeers(long now) {
         List<PeerNode> peers = node.peers().all();
         // Heartbeats take the channels in turn, so that large messages on one do not hide this
         // node.
-        Channel channel = ticks % 2 == 0 ? Channel.MESSAGES : Channel.BULK;
+        Channel channel = node.peers().ticks() % 2 == 0 ? Channel.MESSAGES : Channel.BULK;
         handshake.onTick(peers.stream().map(PeerNode::id).toList(), node.storage().batches());
         for (PeerNode peer : peers) {
             if (peer.onTick(handshake.isKnownTo(peer.id()), now)) {

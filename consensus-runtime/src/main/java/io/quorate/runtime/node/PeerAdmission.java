@@ -21,6 +21,8 @@ import org.slf4j.LoggerFactory;
  *   <li>A replica accepts only messages of its own {@link Lineage}. Each founder (initial member)
  *       counts on its own how often the group was added ({@link Lineage#life}), so the counts can
  *       differ. A founder that has accepted no message yet therefore adopts a peer's higher count.
+ *       It first waits, since its application may be about to remove and add it once more: it would
+ *       then count higher than its peers, and could never return to a life in which it has voted.
  *   <li>A founder takes part once half of the founders have acknowledged its node's boot. If the
  *       node has lost earlier data, one of them detects that.
  *   <li>A founder without a backup does not begin while another founder says that it has one.
@@ -31,6 +33,11 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerAdmission {
     private static final Logger LOG = LoggerFactory.getLogger(PeerAdmission.class);
+
+    /** How long a founder hears of a later life before it adopts that. */
+    static final int ADOPTION_TICKS = 5 * PeerNode.SILENT_TICKS;
+
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final int group;
     private final GroupCatalog catalog;
@@ -44,6 +51,9 @@ final class PeerAdmission {
     private volatile Lineage lineage;
     private volatile boolean hasMet;
     private volatile long joinedAt;
+
+    /** The tick from which the replica may adopt the later life that it has heard of. */
+    private volatile long adoptionTick = NEVER;
 
     private volatile boolean hasWarned;
     private volatile boolean isClosed;
@@ -72,7 +82,7 @@ final class PeerAdmission {
     }
 
     boolean maySendTo(NodeId peer) {
-        return peers.knowsThisBoot(peer) && (hasMet || isEstablished());
+        return peers.knowsThisBoot(peer) && (hasMet || (adoptionTick == NEVER && isEstablished()));
     }
 
     private boolean isEstablished() {
@@ -141,13 +151,22 @@ final class PeerAdmission {
     private synchronized boolean meet(Lineage theirs) {
         if (!hasMet
                 && theirs.founders() == lineage.founders()
-                && theirs.life() >= lineage.life()
+                && mayEnter(theirs.life())
                 && isEstablished()) {
             store(replica -> replica.havingMet(theirs));
             lineage = theirs;
             hasMet = true;
         }
         return hasMet;
+    }
+
+    /** A replica that has heard of a later life keeps out of its own, which is over. */
+    private boolean mayEnter(int life) {
+        if (life <= lineage.life()) {
+            return life == lineage.life() && adoptionTick == NEVER;
+        }
+        adoptionTick = Math.min(adoptionTick, peers.ticks() + ADOPTION_TICKS);
+        return peers.ticks() >= adoptionTick;
     }
 
     private boolean refuse(NodeId from, Lineage theirs) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,8 @@ final class PeerNodes {
     /** The members that the transport was last given. Guarded by this. */
     private List<Member> connected = List.of();
 
+    private final AtomicLong ticks = new AtomicLong();
+
     PeerNodes(NodeId self, List<Member> configured, Transport transport, LongSupplier nanoTime) {
         this.self = self;
         this.transport = transport;
@@ -44,6 +47,16 @@ final class PeerNodes {
 
     NodeId self() {
         return self;
+    }
+
+    /** Counts a tick of the node's loop. */
+    void onTick() {
+        ticks.incrementAndGet();
+    }
+
+    /** The ticks since the start: a clock that stops while this node is paused. */
+    long ticks() {
+        return ticks.get();
     }
 
     /** Refuses members that this node knows at other addresses. */

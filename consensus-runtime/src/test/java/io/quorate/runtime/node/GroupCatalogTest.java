@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,10 @@ class GroupCatalogTest {
     private GroupCatalog catalog = open();
 
     private GroupCatalog open() {
+        return open(disk, lane::add);
+    }
+
+    static GroupCatalog open(TestDisk disk, Executor lane) {
         StorageContext context =
                 new StorageContext(
                         new ClusterId("test"),
@@ -47,7 +52,7 @@ class GroupCatalogTest {
                 RepairableStorage.open(
                         disk,
                         context,
-                        lane::add,
+                        lane,
                         new UUID(1, 1),
                         SharedStorage.formats(engine -> Optional.empty()),
                         repaired -> {});
