@@ -59,7 +59,7 @@ public interface GroupAdmin {
      * stopped. The member is demoted; start it then with an empty folder. It fetches a snapshot
      * from the leader, and is {@linkplain #promote promoted}, also if it was a learner: one that is
      * to stay a learner needs only the start. A {@link ReplicaNode} cannot be replaced in this way:
-     * move its groups to a node with a new ID.
+     * call {@link ReplicaNode#replace} on a node with a new ID.
      */
     CompletionStage<Membership> replace(NodeId node);
 

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -13,6 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Any thread may call any method. The methods that add, open, join, change or remove a group are
- * blocking. On failure they throw a {@link ConsensusException}; if its error is {@link
+ * <p>Any thread may call any method. The methods that add, open, join, change, replace or remove
+ * are blocking. On failure they throw a {@link ConsensusException}; if its error is {@link
  * ConsensusError.Invalid}, nothing has changed.
  */
 public final class ReplicaNode implements AutoCloseable {
@@ -45,6 +49,7 @@ public final class ReplicaNode implements AutoCloseable {
     private static final long POLL_MILLIS = 5;
 
     private final Object closeLock = new Object();
+    private final AtomicBoolean isReplacing = new AtomicBoolean();
     private final ReplicaRuntime.Node node;
     private final NodeId self;
     private final TransportProvider transports;
@@ -247,11 +252,84 @@ public final class ReplicaNode implements AutoCloseable {
             if (System.nanoTime() - deadline > 0) {
                 throw timedOut(timeout, replica.engine().explain());
             }
-            try {
-                Thread.sleep(POLL_MILLIS);
-            } catch (InterruptedException e) {
-                throw interrupted(e);
+            pause();
+        }
+    }
+
+    private static void pause() {
+        try {
+            Thread.sleep(POLL_MILLIS);
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+    }
+
+    /**
+     * As {@link #replace(NodeId, Set, IntFunction, IntFunction, Duration, Consumer)}, without
+     * settings of this node for single groups.
+     */
+    public ReplacementStatus replace(
+            NodeId lost,
+            Set<Integer> groups,
+            IntFunction<? extends StateMachine> stateMachines,
+            Duration timeout,
+            Consumer<ReplacementStatus> progress) {
+        return replace(lost, groups, stateMachines, group -> Map.of(), timeout, progress);
+    }
+
+    /**
+     * Puts this node in the place of one that has lost its data, and returns when each group is
+     * done or has failed. In each group, this node joins, catches up and becomes a voter or a
+     * learner as the lost node was, and the lost node is removed. This node needs a new ID, and may
+     * have the lost one's address.
+     *
+     * <p>A group that fails holds up no other, and is named in the result. After that, an interrupt
+     * or a crash, call this again with the same groups: what is done already changes nothing. The
+     * replicas stay open, also those of groups that have failed; see {@link #replica}. The three
+     * functions run on the calling thread.
+     *
+     * @param groups the groups of which the lost node was a member
+     * @param stateMachines returns the state machine of a group that is about to be opened, which
+     *     must be empty unless this node has had the group open before. It is not called for a
+     *     group that is open
+     * @param settings returns this node's own settings for a group's first engine, which are stored
+     *     with a new replica. The peers supply all settings of the group but its {@code priority}
+     * @param timeout how long each group may take from its turn on, with the transfer of its state
+     * @param progress receives the status after each change
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if {@code lost} is this node,
+     *     or another call is running; with another error if this node has stopped
+     */
+    public ReplacementStatus replace(
+            NodeId lost,
+            Set<Integer> groups,
+            IntFunction<? extends StateMachine> stateMachines,
+            IntFunction<Map<String, String>> settings,
+            Duration timeout,
+            Consumer<ReplacementStatus> progress) {
+        ReplicaRuntime.ReplacementPlan plan =
+                new ReplicaRuntime.ReplacementPlan(
+                        lost,
+                        Set.copyOf(groups),
+                        group -> open(group, stateMachines.apply(group)),
+                        settings,
+                        timeout);
+        if (!isReplacing.compareAndSet(false, true)) {
+            throw new ConsensusError.Invalid("another call of replace is running; wait for it")
+                    .asException();
+        }
+        try (ReplicaRuntime.Replacement replacement = node.replace(plan)) {
+            ReplacementStatus shown = null;
+            while (shown == null || !shown.hasEnded()) {
+                pause();
+                ReplacementStatus status = replacement.poll();
+                if (!status.equals(shown)) {
+                    progress.accept(status);
+                }
+                shown = status;
             }
+            return shown;
+        } finally {
+            isReplacing.set(false);
         }
     }
 

@@ -16,6 +16,8 @@ import java.util.concurrent.Flow;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -273,6 +275,9 @@ public interface ReplicaRuntime {
          */
         CompletableFuture<Void> requestChange(int group, MembershipChange change);
 
+        /** Prepares {@link ReplicaNode#replace}. Only one replacement may be open at a time. */
+        Replacement replace(ReplacementPlan plan);
+
         void remove(int group);
 
         SortedSet<Integer> groups();
@@ -286,6 +291,33 @@ public interface ReplicaRuntime {
         Optional<TransportChangeStatus> transportChange();
 
         List<PeerLink> links();
+
+        @Override
+        void close();
+    }
+
+    /**
+     * The arguments of {@link ReplicaNode#replace}. Internal.
+     *
+     * @param open opens a stored group, and may block
+     * @hidden
+     */
+    record ReplacementPlan(
+            NodeId lost,
+            Set<Integer> groups,
+            IntConsumer open,
+            IntFunction<Map<String, String>> settings,
+            Duration timeout) {}
+
+    /**
+     * A running {@link ReplicaNode#replace}, for one thread. Internal.
+     *
+     * @hidden
+     */
+    interface Replacement extends AutoCloseable {
+
+        /** Takes the steps that are due. It blocks for the disk, and to open groups. */
+        ReplacementStatus poll();
 
         @Override
         void close();

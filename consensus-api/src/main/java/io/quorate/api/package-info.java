@@ -24,8 +24,8 @@
  *       follows from a {@link FeedPlace}, unless it gets a {@link PlaceGoneException}.
  *   <li>Operating a group: {@link GroupAdmin}, {@link Membership}, {@link QuorumRule}, {@link
  *       FoundingRule}. Watching it: {@link EngineStatus}, {@link EngineEvent}, {@link NodeStatus},
- *       {@link BackupStatus}, {@link OperationProgress}, {@link Concern}. Changing its transport:
- *       {@link TransportChange}, {@link TransportChangeStatus}.
+ *       {@link ReplacementStatus}, {@link BackupStatus}, {@link OperationProgress}, {@link
+ *       Concern}. Changing its transport: {@link TransportChange}, {@link TransportChangeStatus}.
  *   <li>Comparing engines on your state machine: {@link BenchmarkWorkload}.
  * </ul>
  *

@@ -115,13 +115,14 @@ class GroupsTest {
     void aFounderThatHasMissedSeveralLivesEntersThePresentOne() throws IOException {
         create(3);
         for (int life = 1; life <= 3; life++) {
-            cluster.node(1).remove(5);
-            cluster.node(2).remove(5);
-            cluster.add(5, "raft", 1, 2);
+            for (int id = 1; id <= 2; id++) {
+                cluster.node(id).remove(5);
+                cluster.node(id).add(5, cluster.members(1, 2, 3), cluster.newJournal(id, 5));
+            }
         }
         join(cluster.submit(1, 5, "new"));
 
-        cluster.add(5, "raft", 3);
+        cluster.node(3).add(5, cluster.members(1, 2, 3), cluster.newJournal(3, 5));
 
         assertThat(cluster.commandsAt(3, 5)).containsExactly("new");
     }

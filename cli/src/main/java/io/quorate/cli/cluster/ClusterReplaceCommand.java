@@ -65,9 +65,8 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
         endpoints().limitEachCall();
         if (firstAnswer().filter(answer -> answer.status().hasGroup()).isPresent()) {
             throw new UsageException(
-                    "a ReplicaNode that has lost its data needs a new ID: remove node "
-                            + node
-                            + " from each of its groups, and let the new node join them");
+                    "a ReplicaNode that has lost its data needs a new ID: start a node with one, and let its application call ReplicaNode.replace for node "
+                            + node);
         }
         boolean votes = member(admin.members(), node).isVoter();
         Optional<ManagedNodes> managed =

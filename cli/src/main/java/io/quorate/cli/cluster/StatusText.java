@@ -156,13 +156,12 @@ final class StatusText {
         if (!nodes.verdict().state().serves()) {
             return "start the nodes that are down; if they are lost for good, restore a backup, or see: quorate cluster salvage --help";
         }
-        // A node with many groups cannot come back without its data.
+        // Only the application has the state machines of a node with many groups.
         String remedy =
                 nodes.replies().values().stream().anyMatch(StatusReply::hasGroup)
-                        ? ", move its groups to a new ID: quorate cluster remove"
-                        : ": quorate cluster replace";
-        return "start node %s again; if it has lost its data%s %s%s"
-                .formatted(down, remedy, down, again);
+                        ? ", call ReplicaNode.replace on a node with a new ID"
+                        : ": quorate cluster replace " + down + again;
+        return "start node %s again; if it has lost its data%s".formatted(down, remedy);
     }
 
     void print(PrintWriter out) {

@@ -80,7 +80,7 @@ class StatusTextTest {
         NodeReplies nodes = replies(replica(1).setGroup(0), replica(2).setGroup(0));
         assertThat(lines(nodes)).contains("node role lag heard library free address");
         assertThat(StatusText.advice(nodes, any -> false, any -> false, "").orElseThrow())
-                .endsWith("new ID: quorate cluster remove 3");
+                .endsWith("call ReplicaNode.replace on a node with a new ID");
     }
 
     @Test

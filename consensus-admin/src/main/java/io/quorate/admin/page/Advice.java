@@ -71,11 +71,9 @@ final class Advice {
 
     private void addReplacement(int node) {
         String lost = "If node " + node + " has lost its data for good, ";
-        // A node with many groups cannot come back without its data.
+        // Only the application has the state machines of a node with many groups.
         if (replies.stream().anyMatch(StatusReply::hasGroup)) {
-            advice.put(
-                    lost + "move its groups to a node with a new ID, and remove it:",
-                    commands.of("cluster remove " + node));
+            advice.put(lost + "call ReplicaNode.replace on a node with a new ID.", "");
         } else {
             advice.put(lost + "replace it:", commands.of("cluster replace " + node));
         }

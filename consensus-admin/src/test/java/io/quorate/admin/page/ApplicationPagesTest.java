@@ -172,8 +172,8 @@ class ApplicationPagesTest {
             GroupStatus status = application.statuses(leader).of(7).orElseThrow();
             await(() -> status.clusterHealth().getHealth().equals("degraded"));
             assertThat(application.json(leader, "/groups/7/cluster").get("advice").toString())
-                    .contains("quorate cluster remove")
-                    .doesNotContain("replace");
+                    .contains("call ReplicaNode.replace")
+                    .doesNotContain("cluster replace");
         }
     }
 

@@ -106,9 +106,8 @@ final class Administration implements GroupAdmin {
         if (group.context().host().isPresent()) {
             return CompletableFuture.failedStage(
                     invalid(
-                            "a ReplicaNode that has lost its data needs a new ID: remove node "
-                                    + node
-                                    + " from the group, and let the new node join"));
+                            "a ReplicaNode that has lost its data needs a new ID: start a node with one, and call ReplicaNode.replace there for node "
+                                    + node));
         }
         return deliver(
                 promoteAfter(

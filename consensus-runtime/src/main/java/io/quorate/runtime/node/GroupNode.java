@@ -30,6 +30,7 @@ import io.quorate.runtime.storage.SharedStorage;
 import io.quorate.runtime.storage.WalStorageProvider;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -263,6 +263,13 @@ public final class GroupNode implements ReplicaRuntime.Node {
 
     @Override
     public CompletableFuture<Long> requestJoin(int group, List<Member> members) {
+        return requestJoin(group, members, Map.of());
+    }
+
+    /**
+     * @param own this node's settings for a new replica, which override those of the group
+     */
+    CompletableFuture<Long> requestJoin(int group, List<Member> members, Map<String, String> own) {
         Member self = node.plan().self();
         Member learner =
                 new Member(self.id(), self.address(), self.clientAddress(), Member.Role.LEARNER);
@@ -283,17 +290,45 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 replica != null
                         ? granted.thenApply(NodeMessage.Granted::position)
                         : granted.thenApplyAsync(
-                                joined -> changing(group, () -> store(group, joined)),
+                                joined -> changing(group, () -> store(group, joined, own)),
                                 node.control()::storage);
         stored.whenComplete((done, failed) -> granted.cancel(false));
         return loop.untilClosed(stored);
     }
 
-    /** Asks the leader of a group about it, which this node need not store. */
-    <R extends NodeMessage> CompletableFuture<R> ask(
-            int group, List<Member> members, Class<R> response, LongFunction<NodeMessage> request) {
+    /** Asks the leader of a group for its members. This node need not store the group. */
+    CompletableFuture<NodeMessage.Members> confirmMembers(int group, List<Member> nodes) {
         requireUsable(group);
-        return loop.askLeader(members, response, request);
+        StoredReplica stored = node.catalog().contents().get(group);
+        Lineage own = stored == null ? Lineage.NONE : stored.lineage();
+        return loop.askLeader(
+                nodes, NodeMessage.Members.class, id -> new NodeMessage.Ask(group, id, own));
+    }
+
+    /** Replaces the members, unless they have changed since they were confirmed. */
+    CompletableFuture<?> changeMembers(int group, NodeMessage.Members before, List<Member> after) {
+        requireUsable(group);
+        MembershipChange change = new MembershipChange(before.members().version(), after);
+        return loop.askLeader(
+                before.members().members(),
+                NodeMessage.Granted.class,
+                id -> new NodeMessage.Change(group, id, before.lineage(), change));
+    }
+
+    @Override
+    public ReplicaRuntime.Replacement replace(ReplicaRuntime.ReplacementPlan plan) {
+        plan.groups().forEach(this::requireUsable);
+        if (plan.lost().equals(node.self())) {
+            throw invalid(
+                    "node "
+                            + node.self()
+                            + " cannot replace itself; start it with a new ID and an empty folder");
+        }
+        return new NodeReplacement(this, plan);
+    }
+
+    Optional<HostedGroup> openGroup(int group) {
+        return Optional.ofNullable(open.get(group));
     }
 
     List<HostedGroup> openGroups() {
@@ -309,7 +344,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
     }
 
     /** Adds the members that an open replica knows: one of them may lead. */
-    private List<Member> withPresent(int group, List<Member> members) {
+    List<Member> withPresent(int group, List<Member> members) {
         List<Member> all = new ArrayList<>();
         HostedGroup replica = open.get(group);
         if (replica != null) {
@@ -319,12 +354,15 @@ public final class GroupNode implements ReplicaRuntime.Node {
         return all;
     }
 
-    private long store(int group, NodeMessage.Granted joined) {
+    private long store(int group, NodeMessage.Granted joined, Map<String, String> own) {
         if (node.catalog().contents().get(group) != null) {
             throw invalid("group " + group + " was added while this node was joining it");
         }
-        settings.of(joined.founding());
-        node.catalog().add(group, joined.lineage(), true, joined.position(), joined.founding());
+        Founding given = joined.founding();
+        Map<String, String> merged = new HashMap<>(given.settings());
+        merged.putAll(own);
+        Founding founding = settings.founding(given.engine(), merged, given.members());
+        node.catalog().add(group, joined.lineage(), true, joined.position(), founding);
         node.catalog().awaitDurable();
         return joined.position();
     }
@@ -389,11 +427,15 @@ public final class GroupNode implements ReplicaRuntime.Node {
         }
     }
 
-    private synchronized void requireUsable(int group) {
+    private void requireUsable(int group) {
         if (group < 0 || group > ReplicaNode.GROUP_MAX) {
             throw invalid(
                     "a group's number is from 0 to " + ReplicaNode.GROUP_MAX + ", not " + group);
         }
+        requireRunning();
+    }
+
+    synchronized void requireRunning() {
         ConsensusError why = isClosed ? new ConsensusError.Closed() : failure;
         if (why != null) {
             throw why.asException();

@@ -149,6 +149,11 @@ final class MemberChanges {
      * before it creates any files.
      */
     void onAsk(NodeId from, NodeMessage.Ask ask) {
+        // A nested node has a plan of its groups, and peers of 0.5.0 that ask too.
+        if (node.catalog().contents().get(ask.group()) == null
+                && !(node.transport() instanceof NestedTransport)) {
+            respond.accept(from, new NodeMessage.Absent(ask.id()));
+        }
         ifLeading(
                 ask.group(),
                 group -> {

@@ -3,9 +3,11 @@ package io.quorate.runtime.node;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
@@ -17,8 +19,17 @@ import org.jspecify.annotations.Nullable;
  * members until the leader answers. Used on the node's loop lane.
  */
 final class MemberRequests {
+    /** The failure of a request that each node has answered with {@link NodeMessage.Absent}. */
+    static final class NowhereStored extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    /**
+     * @param candidates the nodes that may store the group
+     */
     private record Request<R>(
             List<Member> members,
+            Set<NodeId> candidates,
             NodeMessage message,
             Class<R> response,
             CompletableFuture<R> outcome) {
@@ -26,6 +37,12 @@ final class MemberRequests {
         void complete(NodeMessage answer) {
             if (response.isInstance(answer)) {
                 outcome.complete(response.cast(answer));
+            }
+        }
+
+        void onAbsent(NodeId from) {
+            if (candidates.remove(from) && candidates.isEmpty()) {
+                outcome.completeExceptionally(new NowhereStored());
             }
         }
     }
@@ -52,7 +69,8 @@ final class MemberRequests {
             CompletableFuture<R> outcome) {
         long id = node.environment().random().getAsLong();
         node.peers().replaceMembers(List.of(), members);
-        requests.put(id, new Request<>(members, request.apply(id), response, outcome));
+        Set<NodeId> candidates = new HashSet<>(members.stream().map(Member::id).toList());
+        requests.put(id, new Request<>(members, candidates, request.apply(id), response, outcome));
     }
 
     void onTick() {
@@ -98,6 +116,8 @@ final class MemberRequests {
             changes.onAsk(from, ask);
         } else if (message instanceof NodeMessage.Members members) {
             requestOf(members.id()).ifPresent(request -> request.complete(members));
+        } else if (message instanceof NodeMessage.Absent absent) {
+            requestOf(absent.id()).ifPresent(request -> request.onAbsent(from));
         } else if (message instanceof NodeMessage.Refused refused) {
             fail(refused.id(), new ConsensusError.Invalid(refused.reason()));
         } else if (message instanceof NodeMessage.Stale stale) {

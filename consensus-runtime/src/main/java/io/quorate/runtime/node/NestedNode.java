@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
-import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.NodeStatus;
 import io.quorate.api.ReplicaRuntime;
@@ -306,28 +305,13 @@ public final class NestedNode implements AutoCloseable {
      * @param nodes those that may lead it
      */
     public CompletionStage<Confirmed> confirmMembers(int group, List<NodeId> nodes) {
-        StoredReplica stored = parts.catalog().contents().get(group);
-        Lineage own = stored == null ? Lineage.NONE : stored.lineage();
-        return limited(
-                        node.ask(
-                                group,
-                                voters(nodes),
-                                NodeMessage.Members.class,
-                                id -> new NodeMessage.Ask(group, id, own)))
+        return limited(node.confirmMembers(group, voters(nodes)))
                 .thenApply(answer -> new Confirmed(group, answer));
     }
 
     /** Replaces the members, unless they have changed since they were confirmed. */
     public CompletionStage<?> changeMembers(Confirmed before, List<Member> after) {
-        MembershipChange change = new MembershipChange(before.members().version(), after);
-        return limited(
-                node.ask(
-                        before.group,
-                        before.members().members(),
-                        NodeMessage.Granted.class,
-                        id ->
-                                new NodeMessage.Change(
-                                        before.group, id, before.answer.lineage(), change)));
+        return limited(node.changeMembers(before.group, before.answer, after));
     }
 
     /** Makes this node a learner of a group, and stores its empty replica. */
@@ -340,8 +324,7 @@ public final class NestedNode implements AutoCloseable {
      * then it ignores peers that lag, and so must not become a voter.
      */
     public CompletionStage<Boolean> hasJoined(int group) {
-        Optional<HostedGroup> open =
-                node.openGroups().stream().filter(each -> each.number() == group).findFirst();
+        Optional<HostedGroup> open = node.openGroup(group);
         return limited(
                 CompletableFuture.supplyAsync(
                         () ->

@@ -216,6 +216,19 @@ sealed interface NodeMessage {
         }
     }
 
+    /** Tells the sender of an {@link Ask} that this node does not store the group. */
+    record Absent(long id) implements NodeMessage {
+        @Override
+        public int kind() {
+            return 9;
+        }
+
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            out.writeLong(id);
+        }
+    }
+
     /**
      * @throws IllegalArgumentException if the kind is unknown or the payload is malformed
      */
@@ -261,6 +274,7 @@ sealed interface NodeMessage {
                                             new Membership(in.readLong(), Fields.members(in)),
                                             in.readLong());
                             case 8 -> new Restoring(Heartbeat.readGroups(in));
+                            case 9 -> new Absent(in.readLong());
                             default -> throw new IllegalArgumentException("kind " + kind);
                         });
     }

@@ -94,6 +94,9 @@ final class PeerNodes {
         List<Member> all = new ArrayList<>();
         addresses.forEach(
                 (id, counts) -> all.add(Member.voter(id, counts.keySet().iterator().next())));
+        // A lost node whose address this one has taken stays in the lists of old members.
+        String own = addressOf(self).orElse("");
+        all.removeIf(node -> node.address().equals(own) && !node.id().equals(self));
         if (!all.equals(connected)) {
             connected = all;
             peers.keySet().retainAll(addresses.keySet());

@@ -18,6 +18,8 @@
  *       PeerAdmission}, {@code PendingRestores}.
  *   <li>Joining, and changing members: {@code MemberRequests}, and at the leader {@code
  *       MemberChanges}.
+ *   <li>Taking the place of a lost node: {@code NodeReplacement} runs a {@code GroupTakeover} for
+ *       each group, with the {@code LostNode} and the {@code InheritedRoles}.
  * </ul>
  */
 @NullMarked

@@ -110,6 +110,7 @@ class NodeCodecsTest {
                 Combinators.combine(longs(), lineages(), foundings(), longs())
                         .as(NodeMessage.Granted::new),
                 Combinators.combine(longs(), texts()).as(NodeMessage.Refused::new),
+                longs().map(NodeMessage.Absent::new),
                 Combinators.combine(groups(), longs(), lineages(), changes)
                         .as(NodeMessage.Change::new),
                 Combinators.combine(longs(), longs(), longs()).as(NodeMessage.Stale::new));

@@ -4,17 +4,22 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
+import io.quorate.api.ReplacementStatus;
+import io.quorate.api.ReplacementStatus.Failure;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.TypedReplica;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -90,6 +95,33 @@ final class StoreNode implements AutoCloseable {
         next.removeIf(member -> member.id().equals(from) || member.id().equals(self.id()));
         next.add(self);
         node.changeMembers(shard, new MembershipChange(now.version(), next), TIMEOUT);
+    }
+
+    /** Takes a lost node's place in the shards that it founded. After a failure, call it again. */
+    synchronized Map<Integer, Failure> replace(NodeId lost) {
+        Set<Integer> groups = foundedBy(lost);
+        Map<Integer, Shard> states = new HashMap<>();
+        ReplacementStatus result =
+                node.replace(
+                        lost,
+                        groups,
+                        shard -> states.computeIfAbsent(shard, absent -> new Shard()),
+                        TIMEOUT,
+                        progress -> System.out.println(progress));
+        states.forEach(this::serveIfOpen);
+        return result.failed();
+    }
+
+    private Set<Integer> foundedBy(NodeId id) {
+        return IntStream.range(0, SHARDS)
+                .filter(shard -> foundersOf(shard).stream().map(Member::id).anyMatch(id::equals))
+                .boxed()
+                .collect(Collectors.toSet());
+    }
+
+    private void serveIfOpen(int shard, Shard state) {
+        node.replica(shard)
+                .ifPresent(open -> shards.put(shard, new Open(state, open.typed(state))));
     }
 
     /** Deletes this node's replica of a shard that another node has taken over. */

@@ -4,12 +4,14 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.ReplacementStatus.Failure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -83,7 +85,8 @@ public final class StoreServer implements AutoCloseable {
                 || path[2].contains("\n")
                 || Math.max(path[2].length(), body.length()) > Shard.LENGTH_MAX) {
             return new Response(
-                    400, "use /keys/KEY or /shards/NUMBER, with at most 16000 characters\n");
+                    400,
+                    "use /keys/KEY, /shards/NUMBER or /lost/ID, with at most 16000 characters\n");
         }
         String requestId =
                 Objects.requireNonNullElse(
@@ -97,10 +100,14 @@ public final class StoreServer implements AutoCloseable {
                 return await(node.get(path[2]));
             }
             case "PUT shards" -> node.takeOver(Integer.parseInt(path[2]), NodeId.parse(body));
+            case "PUT lost" -> {
+                Map<Integer, Failure> failed = node.replace(NodeId.parse(path[2]));
+                return failed.isEmpty() ? new Response(200, "") : new Response(503, failed + "\n");
+            }
             case "DELETE shards" -> node.drop(Integer.parseInt(path[2]));
             default ->
                     throw new IllegalArgumentException(
-                            "keys take GET and PUT; shards take PUT and DELETE");
+                            "keys take GET and PUT; shards take PUT and DELETE; lost takes PUT");
         }
         return new Response(200, "");
     }

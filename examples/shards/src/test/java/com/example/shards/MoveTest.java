@@ -60,6 +60,21 @@ class MoveTest {
         assertEquals(last, put("end"));
     }
 
+    @Test
+    void aNewNodeReplacesALostOne() throws IOException {
+        List<Member> all = Member.voters(unusedAddresses(StoreNode.FOUNDERS + 1));
+        for (int id = 1; id <= all.size(); id++) {
+            start(id, all);
+        }
+        put("before");
+        servers.remove(1).close();
+
+        // The new node is now the fifth of those that run.
+        assertEquals("", send(5, "PUT", "/lost/2", "", "").body());
+
+        assertEquals("before", send(5, "GET", "/keys/" + KEY, "", "").body().strip());
+    }
+
     /** Each write returns the one before it, so none is lost or applied twice. */
     private int countUntil(AtomicBoolean isDone) {
         int count = 0;

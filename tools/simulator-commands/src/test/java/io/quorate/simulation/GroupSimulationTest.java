@@ -2,7 +2,9 @@ package io.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.ReplacementStatus;
 import io.quorate.simulation.groups.GroupWorlds;
+import io.quorate.simulation.groups.ReplacementWorld;
 import io.quorate.testing.soak.Seeded;
 import io.quorate.testing.soak.Seeds;
 import java.nio.file.Path;
@@ -46,6 +48,26 @@ class GroupSimulationTest {
                 "engine changes",
                 "repairs");
         assertThat(counts.get("lives")).isGreaterThan(6 * WORLDS);
+    }
+
+    @Test
+    @Seeded
+    void aLostNodeIsReplaced(Seeds seeds) {
+        WorldRange.reach(
+                seeds,
+                WORLDS,
+                seed -> {
+                    GroupWorlds.Run run = ReplacementWorld.run(seed, 0);
+                    assertThat(run.report().failure()).as("seed " + seed).isEmpty();
+                    return run.counts().keySet();
+                },
+                Stream.of(ReplacementStatus.Step.values())
+                        .flatMap(
+                                step ->
+                                        Stream.of(
+                                                "crash while " + step,
+                                                "change of leader while " + step))
+                        .toArray(String[]::new));
     }
 
     @Test
@@ -125,5 +147,37 @@ class GroupSimulationTest {
     @MethodSource("mistakes")
     void aPlantedMistakeIsFound(PlantedMistake mistake) throws Exception {
         SEARCH.find(mistake, GroupWorlds.class);
+    }
+
+    static Stream<PlantedMistake> mistakesOfAReplacement() {
+        return Stream.of(
+                new PlantedMistake(
+                        "the role of a lost node is not stored",
+                        "node/InheritedRoles",
+                        "storage.putNote(NOTE, Fields.write(this::write));",
+                        ""),
+                new PlantedMistake(
+                        "a lost node leaves first, whatever its address",
+                        "node/GroupTakeover",
+                        "if (lost.filter(this::hasOwnAddress).isPresent())",
+                        "if (lost.isPresent())"),
+                new PlantedMistake(
+                                "a voter replaces a learner",
+                                "node/GroupTakeover",
+                                "roles.put(group, lost.role());",
+                                "lost = self; roles.put(group, lost.role());")
+                        .soakOnly(),
+                new PlantedMistake(
+                                "a new node votes before it has caught up",
+                                "node/GroupTakeover",
+                                "} else if (!hasCaughtUp(replica.get(), members)) {",
+                                "} else if (false) {")
+                        .soakOnly());
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakesOfAReplacement")
+    void aPlantedMistakeOfAReplacementIsFound(PlantedMistake mistake) throws Exception {
+        SEARCH.find(mistake, ReplacementWorld.class);
     }
 }

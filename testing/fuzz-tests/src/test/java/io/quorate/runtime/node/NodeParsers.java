@@ -33,6 +33,7 @@ public final class NodeParsers {
                         new NodeMessage.Refused(2, "why"),
                         new NodeMessage.Change(1, 2, LINEAGE, new MembershipChange(3, MEMBERS)),
                         new NodeMessage.Stale(2, 3, 4),
+                        new NodeMessage.Absent(2),
                         new NodeMessage.Restoring(List.of(1, 2))));
     }
 

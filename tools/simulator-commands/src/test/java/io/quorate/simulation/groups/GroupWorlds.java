@@ -3,6 +3,7 @@ package io.quorate.simulation.groups;
 import io.quorate.testkit.sim.SimOptions;
 import io.quorate.testkit.sim.SimReport;
 import io.quorate.testkit.sim.SimRequest;
+import io.quorate.testkit.sim.SimServer;
 import io.quorate.testkit.sim.SimulatedEngine;
 import java.time.Duration;
 import java.util.Map;
@@ -32,6 +33,11 @@ public final class GroupWorlds {
 
     /** Runs a world, and keeps the last lines of its trace. */
     public static Run run(long seed, int traceLines) {
+        GroupWorld world = new GroupWorld(seed);
+        return new Run(trace(world, OPTIONS, seed, traceLines), world.counts());
+    }
+
+    static SimReport trace(SimServer world, SimOptions options, long seed, int traceLines) {
         SimulatedEngine carrier =
                 ServiceLoader.load(SimulatedEngine.class, GroupWorlds.class.getClassLoader())
                         .stream()
@@ -39,13 +45,10 @@ public final class GroupWorlds {
                         .filter(engine -> engine.name().equals("raft"))
                         .findFirst()
                         .orElseThrow();
-        GroupWorld world = new GroupWorld(seed);
-        return new Run(
-                carrier.simulation(0, SimRequest.ANY)
-                        .withoutRepair()
-                        .withOptions(OPTIONS)
-                        .running(() -> world)
-                        .trace(seed, traceLines),
-                world.counts());
+        return carrier.simulation(0, SimRequest.ANY)
+                .withoutRepair()
+                .withOptions(options)
+                .running(() -> world)
+                .trace(seed, traceLines);
     }
 }

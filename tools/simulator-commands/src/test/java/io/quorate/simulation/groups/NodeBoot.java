@@ -6,6 +6,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.NodeLimits;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Settings;
@@ -116,6 +117,16 @@ public final class NodeBoot {
                 host.nodes(),
                 (boot, name) -> transport,
                 removedGroups,
+                SMALL);
+    }
+
+    NodeBoot(SimHost host, List<Member> listed, NodeTransport transport) {
+        this(
+                host,
+                Membership.initial(listed).member(host.id()).orElseThrow(),
+                listed,
+                (boot, name) -> transport,
+                Set.of(),
                 SMALL);
     }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The process's transport, shared with the simulation's own engine, with a list of peers of its
@@ -22,12 +23,21 @@ import java.util.TreeSet;
  */
 final class NodeTransport implements Transport {
     private final SimHost host;
+    private final Predicate<NodeId> isGone;
     private final Map<Integer, Long> receivedMillis = new HashMap<>();
     private final Set<Integer> listening = new TreeSet<>();
     private List<NodeId> peers = List.of();
 
     NodeTransport(SimHost host) {
+        this(host, peer -> false);
+    }
+
+    /**
+     * @param isGone whether a peer's node has ended for good, although its process runs
+     */
+    NodeTransport(SimHost host, Predicate<NodeId> isGone) {
         this.host = host;
+        this.isGone = isGone;
     }
 
     /** When the last message for a group's engine has arrived; 0 if none has. */
@@ -68,7 +78,7 @@ final class NodeTransport implements Transport {
     @Override
     public List<PeerLink> links() {
         return host.transport().links().stream()
-                .filter(link -> peers.contains(link.peer()))
+                .filter(link -> peers.contains(link.peer()) && !isGone.test(link.peer()))
                 .toList();
     }
 
