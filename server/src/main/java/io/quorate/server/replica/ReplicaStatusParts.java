@@ -35,6 +35,7 @@ import io.quorate.server.top.ClusterTop;
 import io.quorate.server.writable.DryRuns;
 import io.quorate.server.writable.WriteCheck;
 import io.quorate.server.writable.WriteRoute;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -116,8 +117,13 @@ final class ReplicaStatusParts implements NodeInfoPart {
                 new ServingCheck(
                         engine,
                         () ->
-                                ClusterHealth.downAfter(
-                                        consensus.group().orElseThrow().engineSettings()),
+                                consensus
+                                        .group()
+                                        .map(
+                                                present ->
+                                                        ClusterHealth.downAfter(
+                                                                present.engineSettings()))
+                                        .orElse(Duration.ofMillis(Long.MAX_VALUE)),
                         home.node().transport(),
                         scheduler);
         WriteCheck writes =
