@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import io.quorate.api.support.TransferBudget;
 import java.util.List;
 
 /**
@@ -60,6 +61,16 @@ public interface Transport extends AutoCloseable {
      */
     default int carriedBytesMax() {
         return payloadBytesMax();
+    }
+
+    /**
+     * The limits that the node's transfers of snapshots share. A transport that wraps another
+     * returns that one's. This default limits no rate. Internal.
+     *
+     * @hidden
+     */
+    default TransferBudget transfers() {
+        return TransferBudget.of(0, TransportLimits.DEFAULT.queueBytesMax());
     }
 
     /**

@@ -7,8 +7,8 @@ package io.quorate.api;
  *     forwarded command. It may differ between nodes if their transport {@linkplain
  *     Transport#carriedBytesMax carries} more
  * @param queueEnvelopesMax the most envelopes in the send queue of one peer and channel
- * @param queueBytesMax the largest total size of the payloads in that queue. Snapshots are
- *     requested at least 2 MiB at a time, so a queue that holds less makes them slow
+ * @param queueBytesMax the largest total size of the payloads in that queue. A transfer of a
+ *     snapshot has at most three quarters of that in flight
  */
 public record TransportLimits(int payloadBytesMax, int queueEnvelopesMax, long queueBytesMax) {
 

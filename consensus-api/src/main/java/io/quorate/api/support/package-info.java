@@ -11,6 +11,8 @@
  *   <li>{@link ApplyCost} and {@link RateWindow} bound what is in flight, and {@link
  *       OverloadDetector} what waits.
  *   <li>A {@link SerialSubscription} hands a feed to its subscriber.
+ *   <li>A {@link RateLimit} paces uploads, and the transfers of a {@link TransferBudget}, which
+ *       share their {@link FastestAnswers}.
  *   <li>A {@link ThreadSet} has the threads of a part, and {@link OpenParts} closes parts.
  *   <li>An {@link AddressRace} connects to a host, whose addresses {@link HostLookups} finds.
  *       {@link BlockingSockets} makes its attempts with plain sockets.

@@ -1,8 +1,10 @@
 package io.quorate.backup.schedule;
 
+import io.quorate.api.support.RateLimit;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -14,32 +16,31 @@ final class UploadPace {
     /** Under load, an upload takes one part in this many of the machine's processor time. */
     private static final int PARTS = 25;
 
-    private final long bytesPerSecond;
+    private final RateLimit rate;
     private final CommandSpool spool;
     private final BooleanSupplier isCancelled;
 
     private long lastNanos;
     private long lastCpuNanos;
     private long lastPosition;
-    private int lastBytes;
+
     private boolean hadSpareSpace;
 
     UploadPace(long bytesPerSecond, CommandSpool spool, BooleanSupplier isCancelled) {
-        this.bytesPerSecond = bytesPerSecond;
+        this.rate = new RateLimit(bytesPerSecond, Duration.ZERO);
         this.spool = spool;
         this.isCancelled = isCancelled;
     }
 
     void begin() {
         hadSpareSpace = spool.space().spareBytes() > 0;
-        beginPart(0);
+        beginPart();
     }
 
-    private void beginPart(int bytes) {
+    private void beginPart() {
         lastNanos = System.nanoTime();
         lastCpuNanos = cpuNanos();
         lastPosition = spool.needed();
-        lastBytes = bytes;
     }
 
     /** Always -1 where Java cannot measure it. */
@@ -52,15 +53,16 @@ final class UploadPace {
     /** Waits until the next part may be sent. */
     void await(int bytes) throws IOException {
         long loadNanos = spool.needed() == lastPosition ? 0 : cpuNanos() - lastCpuNanos;
-        long partNanos =
-                partNanos(lastBytes, loadNanos, Runtime.getRuntime().availableProcessors());
+        long now = System.nanoTime();
+        long restNanos =
+                lastNanos + partNanos(loadNanos, Runtime.getRuntime().availableProcessors()) - now;
         try {
-            TimeUnit.NANOSECONDS.sleep(lastNanos + partNanos - System.nanoTime());
+            TimeUnit.NANOSECONDS.sleep(Math.max(restNanos, rate.reserve(bytes, now)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the node stops");
         }
-        beginPart(bytes);
+        beginPart();
         if (isCancelled.getAsBoolean()) {
             throw new IOException("the upload is cancelled");
         }
@@ -75,8 +77,7 @@ final class UploadPace {
      *
      * @param cpuNanos the processor time that it has taken while commands were applied
      */
-    long partNanos(int bytes, long cpuNanos, int processors) {
-        return Math.max(
-                TimeUnit.SECONDS.toNanos(bytes) / bytesPerSecond, PARTS * cpuNanos / processors);
+    static long partNanos(long cpuNanos, int processors) {
+        return PARTS * cpuNanos / processors;
     }
 }

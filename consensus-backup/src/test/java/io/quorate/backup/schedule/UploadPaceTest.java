@@ -26,10 +26,10 @@ class UploadPaceTest {
     }
 
     @Test
-    void aPartTakesAsLongAsTheRateOrItsShareOfTheProcessorsNeeds() {
-        assertThat(pace().partNanos(8 << 20, 0, 2)).isEqualTo(250 * MILLISECOND);
-        assertThat(pace().partNanos(8 << 20, 100 * MILLISECOND, 2)).isEqualTo(1_250 * MILLISECOND);
-        assertThat(pace().partNanos(8 << 20, 100 * MILLISECOND, 32)).isEqualTo(250 * MILLISECOND);
+    void aPartTakesAsLongAsItsShareOfTheProcessorsNeeds() {
+        assertThat(UploadPace.partNanos(0, 2)).isZero();
+        assertThat(UploadPace.partNanos(100 * MILLISECOND, 2)).isEqualTo(1_250 * MILLISECOND);
+        assertThat(UploadPace.partNanos(100 * MILLISECOND, 25)).isEqualTo(100 * MILLISECOND);
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportChange;
 import io.quorate.api.support.ThreadSet;
+import io.quorate.api.support.TransferBudget;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -93,6 +94,11 @@ public final class DualTransport implements Transport {
     @Override
     public int payloadBytesMax() {
         return Math.min(main.payloadBytesMax(), second.payloadBytesMax());
+    }
+
+    @Override
+    public TransferBudget transfers() {
+        return main.transfers();
     }
 
     @Override

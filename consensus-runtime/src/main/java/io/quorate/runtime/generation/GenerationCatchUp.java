@@ -1,6 +1,5 @@
 package io.quorate.runtime.generation;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
@@ -9,6 +8,7 @@ import io.quorate.runtime.generation.ControlMessage.Chunk;
 import io.quorate.runtime.generation.ControlMessage.Fetch;
 import io.quorate.runtime.generation.ControlMessage.GenerationReport;
 import io.quorate.runtime.generation.ControlMessage.GenerationRequest;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.transfer.SnapshotFetcher;
 import io.quorate.runtime.transfer.SnapshotSource;
 import io.quorate.runtime.transfer.TransferTimer;
@@ -55,11 +55,17 @@ final class GenerationCatchUp {
     private long requestedNanos;
 
     GenerationCatchUp(
-            GenerationFactory factory, Succession succession, ControlLink link, long nowNanos) {
+            GenerationFactory factory, Succession succession, ControlLink link, Lanes lanes) {
+        long nowNanos = lanes.nanoTime();
         this.factory = factory;
         this.succession = succession;
         this.link = link;
-        this.source = new SnapshotSource(link.chunkBytes());
+        this.source =
+                new SnapshotSource(
+                        link.chunkBytes(),
+                        factory.context().transport().transfers(),
+                        lanes::nanoTime,
+                        lanes::loopAfter);
         this.timer = new TransferTimer(FETCH_RETRY_NANOS, FETCH_TIMEOUT_NANOS, nowNanos);
         this.leaderSeenNanos = nowNanos;
         this.requestedNanos = nowNanos - LEADERLESS_NANOS;
@@ -90,8 +96,12 @@ final class GenerationCatchUp {
             SnapshotStore store = factory.stores().snapshots(succession.chain().current());
             // Positions keep growing across generations, so a position alone identifies a snapshot
             // of the group.
-            Bytes bytes = source.read(from, factory.context().group(), store, fetch, nowNanos);
-            link.send(from, new Chunk(fetch.position(), fetch.offset(), bytes));
+            source.serve(
+                    from,
+                    factory.context().group(),
+                    store,
+                    fetch,
+                    (offset, bytes) -> link.send(from, new Chunk(fetch.position(), offset, bytes)));
         } else if (message instanceof GenerationReport report) {
             onReport(from, report, nowNanos);
         } else if (message instanceof Chunk chunk) {
@@ -220,6 +230,7 @@ final class GenerationCatchUp {
                                     snapshot,
                                     factory.stores().snapshots(later),
                                     timer,
+                                    factory.context().transport().transfers(),
                                     (position, offset) ->
                                             link.send(from, new Fetch(position, offset))));
         } catch (IOException e) {
@@ -228,15 +239,11 @@ final class GenerationCatchUp {
         advanceTransfer(fetcher -> {}, nowNanos);
     }
 
-    private interface FetcherStep {
-        void run(SnapshotFetcher fetcher) throws IOException;
-    }
-
     /**
      * Runs a step of the transfer, if there is one, and joins the generation once its snapshot is
      * stored.
      */
-    private void advanceTransfer(FetcherStep step, long nowNanos) {
+    private void advanceTransfer(SnapshotFetcher.Step step, long nowNanos) {
         Transfer current = transfer;
         if (current == null) {
             return;

@@ -7,6 +7,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
+import io.quorate.api.support.TransferBudget;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
@@ -246,6 +247,11 @@ final class GenerationRouter implements EnvelopeListener {
         @Override
         public int payloadBytesMax() {
             return transport.payloadBytesMax();
+        }
+
+        @Override
+        public TransferBudget transfers() {
+            return transport.transfers();
         }
 
         @Override

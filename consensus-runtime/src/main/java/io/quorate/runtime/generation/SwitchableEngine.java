@@ -92,7 +92,7 @@ public final class SwitchableEngine
                         new GenerationStorage(context.storage(), context.group()),
                         router);
         this.succession = new Succession(factory, lanes, this::onLoop, new SuccessionHost());
-        this.catchUp = new GenerationCatchUp(factory, succession, link, lanes.nanoTime());
+        this.catchUp = new GenerationCatchUp(factory, succession, link, lanes);
         this.changes = new ChangeRequests(factory, succession, link, lanes, this::onLoop);
         SettingProblem.refuse(factory.provider(first).problems(context.settings()));
         if (context.generation() != 0 || context.group() >= GenerationStorage.GROUPS_MAX) {

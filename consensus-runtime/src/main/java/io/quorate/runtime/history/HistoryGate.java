@@ -20,6 +20,7 @@ import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportChangeStatus;
 import io.quorate.api.support.QueuedOnce;
+import io.quorate.api.support.TransferBudget;
 import io.quorate.runtime.dual.ChangeWatch;
 import io.quorate.runtime.dual.DualTransport;
 import io.quorate.runtime.host.Lanes;
@@ -362,6 +363,11 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     @Override
     public int payloadBytesMax() {
         return transport.payloadBytesMax();
+    }
+
+    @Override
+    public TransferBudget transfers() {
+        return transport.transfers();
     }
 
     @Override

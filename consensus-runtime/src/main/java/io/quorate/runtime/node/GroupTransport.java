@@ -12,6 +12,7 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
+import io.quorate.api.support.TransferBudget;
 import io.quorate.runtime.Invariant;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -233,6 +234,11 @@ final class GroupTransport implements Transport {
     @Override
     public int payloadBytesMax() {
         return shared.payloadBytesMax() - GroupFrame.HEADER_BYTES;
+    }
+
+    @Override
+    public TransferBudget transfers() {
+        return shared.transfers();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.TlsStatus;
+import io.quorate.api.support.TransferBudget;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
@@ -125,6 +126,11 @@ final class NestedTransport implements ReplicaRuntime.Gate {
     @Override
     public int payloadBytesMax() {
         return outer.payloadBytesMax() - TOKEN_BYTES;
+    }
+
+    @Override
+    public TransferBudget transfers() {
+        return outer.transfers();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
+import io.quorate.api.support.TransferBudget;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.rejoin.RejoinMessages.Chunk;
@@ -52,13 +53,14 @@ final class Download implements AutoCloseable {
             SnapshotInfo offered,
             SnapshotStore store,
             TransferTimer timer,
+            TransferBudget budget,
             PeerCalls calls,
             Lanes lanes)
             throws IOException {
         this.peer = peer;
         this.calls = calls;
         this.lanes = lanes;
-        this.fetcher = new SnapshotFetcher(peer, offered, store, timer, this::request);
+        this.fetcher = new SnapshotFetcher(peer, offered, store, timer, budget, this::request);
     }
 
     /** Completes when the snapshot is published, or fails with {@link NotReceived}. */

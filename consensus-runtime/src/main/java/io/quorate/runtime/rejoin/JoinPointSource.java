@@ -77,7 +77,11 @@ public final class JoinPointSource implements AutoCloseable {
                         lanes,
                         context.seed());
         this.snapshots =
-                new SnapshotSource(Math.min(CHUNK_BYTES_MAX, transport.payloadBytesMax() / 2));
+                new SnapshotSource(
+                        Math.min(CHUNK_BYTES_MAX, transport.payloadBytesMax() / 2),
+                        transport.transfers(),
+                        lanes::nanoTime,
+                        lanes::loopAfter);
     }
 
     public void start() {
@@ -90,9 +94,7 @@ public final class JoinPointSource implements AutoCloseable {
                 RejoinMessages.OFFER,
                 (from, chunk) ->
                         CompletableFuture.completedStage(offer(from, Chunk.decode(chunk))));
-        calls.serveInOrder(
-                RejoinMessages.CHUNK,
-                (from, chunk) -> CompletableFuture.completedStage(read(from, Chunk.decode(chunk))));
+        calls.serveInOrder(RejoinMessages.CHUNK, (from, chunk) -> read(from, Chunk.decode(chunk)));
         calls.start();
     }
 
@@ -142,13 +144,19 @@ public final class JoinPointSource implements AutoCloseable {
                 out -> Fields.snapshot(out, SnapshotSource.offer(store, request.position())));
     }
 
-    private Bytes read(NodeId node, Chunk request) {
+    private CompletionStage<Bytes> read(NodeId node, Chunk request) {
         Generation generation = givenTo(node, request).generation();
         if (snapshots.isIdle()) {
             lanes.loopAfter(IDLE_CHECK_NANOS, this::closeIdle);
         }
-        return snapshots.read(
-                node, generation.number(), engine.snapshots(generation), request, lanes.nanoTime());
+        CompletableFuture<Bytes> chunk = new CompletableFuture<>();
+        snapshots.serve(
+                node,
+                generation.number(),
+                engine.snapshots(generation),
+                request,
+                (offset, bytes) -> chunk.complete(bytes));
+        return chunk;
     }
 
     private void closeIdle() {

@@ -160,7 +160,15 @@ public final class Rejoin implements AutoCloseable {
         try {
             Storage storage = storageFor(point);
             SnapshotStore store = point.snapshotsIn(storage, 0);
-            return attempt.add(new Download(leader, offer.stream(), store, timer, calls, lanes))
+            return attempt.add(
+                            new Download(
+                                    leader,
+                                    offer.stream(),
+                                    store,
+                                    timer,
+                                    transport.transfers(),
+                                    calls,
+                                    lanes))
                     .start()
                     .thenApply(published -> finish(leader, point, storage));
         } catch (IOException e) {

@@ -211,6 +211,7 @@ final class PeerSearch<P extends Missing> {
                         offer,
                         plan.snapshots(),
                         timer,
+                        link.transfers(),
                         (position, offset) ->
                                 link.send(
                                         from,

@@ -8,13 +8,14 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
+import io.quorate.api.support.TransferBudget;
 import io.quorate.runtime.host.Lanes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.IntUnaryOperator;
 
@@ -24,8 +25,8 @@ import java.util.function.IntUnaryOperator;
  */
 public final class RepairLink {
 
-    /** The maximum number of queued messages. More are dropped, and their senders retry. */
-    private static final int UNREAD_MAX = 32;
+    /** What a queued message takes besides its payload. */
+    private static final int UNREAD_OVERHEAD_BYTES = 1 << 10;
 
     private static final int CHUNK_BYTES = 1 << 20;
 
@@ -34,7 +35,7 @@ public final class RepairLink {
     private final Transport transport;
     private final Lanes lanes;
     private final IntUnaryOperator tags;
-    private final AtomicInteger unread = new AtomicInteger();
+    private final AtomicLong unreadBytes = new AtomicLong();
 
     /**
      * @param lanes lanes that only the repair uses, because it blocks the loop lane on disk I/O
@@ -58,6 +59,10 @@ public final class RepairLink {
         this.self = self;
         this.transport = transport;
         this.lanes = lanes;
+    }
+
+    TransferBudget transfers() {
+        return transport.transfers();
     }
 
     Lanes lanes() {
@@ -88,23 +93,28 @@ public final class RepairLink {
         return byId.keySet().stream().filter(id -> !id.equals(self)).toList();
     }
 
-    /** Delivers incoming messages to {@code receiver} on the loop lane. */
+    /**
+     * Delivers incoming messages to {@code receiver} on the loop lane. It queues a transfer's
+     * window, with room to spare; more is dropped, and retried.
+     */
     void listen(BiConsumer<NodeId, RepairMessage> receiver) {
+        long unreadBytesMax = transfers().windowBytesMax() + 4L * CHUNK_BYTES;
         transport.listen(
                 ReservedGroups.REPAIR,
                 EnvelopeListener.prompt(
                         (channel, envelope) -> {
                             if (envelope.cluster().equals(cluster)
                                     && envelope.to().equals(self)
-                                    && unread.get() < UNREAD_MAX) {
-                                unread.incrementAndGet();
+                                    && unreadBytes.get() < unreadBytesMax) {
+                                unreadBytes.addAndGet(
+                                        UNREAD_OVERHEAD_BYTES + envelope.payload().size());
                                 lanes.loop(() -> read(envelope, receiver));
                             }
                         }));
     }
 
     private void read(Envelope envelope, BiConsumer<NodeId, RepairMessage> receiver) {
-        unread.decrementAndGet();
+        unreadBytes.addAndGet(-UNREAD_OVERHEAD_BYTES - envelope.payload().size());
         RepairCodec.decode(envelope.payload())
                 .filter(message -> tags.applyAsInt(message.log()) == envelope.generation())
                 .ifPresent(message -> receiver.accept(envelope.from(), message));

@@ -12,6 +12,7 @@ import io.quorate.runtime.repair.RepairMessage.Found;
 import io.quorate.runtime.repair.RepairMessage.Run;
 import io.quorate.runtime.repair.RepairMessage.Search;
 import io.quorate.runtime.storage.Holdings;
+import io.quorate.runtime.transfer.ChunkReader;
 import io.quorate.runtime.transfer.SnapshotSource;
 import java.io.IOException;
 import java.util.Map;
@@ -43,7 +44,12 @@ final class RepairSource {
     RepairSource(Holdings holdings, RepairLink link) {
         this.holdings = holdings;
         this.link = link;
-        this.snapshots = new SnapshotSource(link.chunkBytes());
+        this.snapshots =
+                new SnapshotSource(
+                        link.chunkBytes(),
+                        link.transfers(),
+                        link.lanes()::nanoTime,
+                        link.lanes()::loopAfter);
     }
 
     /** Responds to a request for a log that is in use here, and ignores all other messages. */
@@ -56,7 +62,7 @@ final class RepairSource {
             if (message instanceof Search search) {
                 link.send(from, searchOnce(from, search, format));
             } else if (message instanceof Fetch fetch) {
-                link.send(from, chunk(from, fetch));
+                serve(from, fetch);
             }
         } catch (IOException e) {
             LOG.warn("the data for the repair of node {} cannot be read: {}", from, e.getMessage());
@@ -146,14 +152,15 @@ final class RepairSource {
         return commands;
     }
 
-    private Chunk chunk(NodeId to, Fetch fetch) {
+    private void serve(NodeId to, Fetch fetch) {
         int log = fetch.log();
-        Bytes bytes =
-                withholdsSnapshots
-                        ? Bytes.EMPTY
-                        : snapshots.read(
-                                to, log, holdings.snapshots(log), fetch, link.lanes().nanoTime());
-        return new Chunk(log, fetch.position(), fetch.offset(), bytes);
+        ChunkReader.Reply reply =
+                (offset, bytes) -> link.send(to, new Chunk(log, fetch.position(), offset, bytes));
+        if (withholdsSnapshots) {
+            reply.send(fetch.offset(), Bytes.EMPTY);
+        } else {
+            snapshots.serve(to, log, holdings.snapshots(log), fetch, reply);
+        }
     }
 
     /** Drops cached responses, and closes snapshots that no peer is reading any more. */

@@ -6,6 +6,6 @@ public interface ChunkRequest {
     /** The log position of the snapshot, which identifies it. */
     long position();
 
-    /** The offset of the first requested byte. */
+    /** The requested bytes, as an encoded {@link ChunkRange}. */
     long offset();
 }

@@ -1,58 +1,73 @@
 package io.quorate.runtime.transfer;
 
-import static io.quorate.runtime.Invariant.check;
-
+import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
+import io.quorate.api.support.TransferBudget;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches one snapshot from a peer's {@link SnapshotSource}, within a {@link TransferWindow}, and
- * publishes it in the local store. While chunks are late, it sends probes: requests for the bytes
- * behind the last. Only the answer to one, or a gap, has chunks requested again. An aborted
- * transfer resumes where it stopped, even after a restart.
+ * Downloads one snapshot from a peer, and publishes it in the local store. It requests bytes ahead
+ * of their arrival, as far as its {@link TransferWindow} and the node's {@link TransferBudget}
+ * allow. An aborted transfer resumes where it stopped, even after a restart.
  *
- * <p>Not thread-safe. Its methods block on the disk. After an {@link IOException}, call {@link
- * #close}.
+ * <p>While chunks are late, it sends probes: requests for the bytes behind the last. Only the
+ * answer to one, or a gap, has chunks requested again. While it waits for its own disk or budget,
+ * it sends such a request to show that it is alive, and neither side times out.
+ *
+ * <p>Not thread-safe. After an {@link IOException}, call {@link #close}.
  */
 public final class SnapshotFetcher {
-
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
 
     /** Sends a {@link ChunkRequest} to the peer. */
     public interface Requester {
         void request(long position, long offset);
     }
 
+    /** Something that a caller does with its fetcher, and whose failure ends the transfer. */
+    public interface Step {
+        void run(SnapshotFetcher fetcher) throws IOException;
+    }
+
     private final NodeId peer;
     private final SnapshotInfo snapshot;
-    private final SnapshotStore store;
+    private final ChunkWriter writer;
+    private final RequestForm form;
     private final TransferTimer timer;
+    private final TransferBudget budget;
     private final Requester requester;
-    private final SnapshotStore.Draft draft;
-    private final TransferWindow window;
 
-    /** The size of the peer's chunks, as far as it is known. */
-    private int chunkBytes = 1;
+    /** The requested chunks that have overtaken another, by their offsets. */
+    private final TreeMap<Long, Bytes> early = new TreeMap<>();
 
-    /**
-     * The sizes of the chunks that were stored since the last {@link #poll}, which knows the time.
-     */
-    private final List<Integer> arrived = new ArrayList<>();
+    /** Null until the writer is open. */
+    private @Nullable TransferWindow window;
 
+    private long received;
+    private long sentNanos;
+    private boolean isPolled;
+    private boolean isComplete;
     private boolean isProbing;
+
+    /** Whether a chunk has arrived since the last {@link #poll}, which knows the time. */
+    private boolean hasProgressed;
 
     /** Whether something has arrived that the peer has sent after the next chunk. */
     private boolean hasGap;
 
+    /** Whether the answer to a probe has overtaken the next chunk. */
+    private boolean isLost;
+
+    /** Whether the peer will not answer the open requests as they were meant. */
+    private boolean isMisread;
+
     /**
-     * Starts or resumes a transfer. The first {@link #poll} sends the first request.
+     * Starts or resumes a transfer whose methods block on the disk. The first {@link #poll} sends
+     * the first request.
      *
      * @param timer pass the same timer to every attempt, so that the timeout grows from one attempt
      *     to the next
@@ -62,123 +77,209 @@ public final class SnapshotFetcher {
             SnapshotInfo snapshot,
             SnapshotStore store,
             TransferTimer timer,
+            TransferBudget budget,
+            Requester requester)
+            throws IOException {
+        this(
+                peer,
+                new ChunkWriter(store, snapshot, ChunkWriter.Task::run),
+                0,
+                timer,
+                budget,
+                requester);
+    }
+
+    /**
+     * Starts or resumes a transfer that leaves the disk to its writer's lane. Call {@link #poll}
+     * after each task of that lane that {@linkplain ChunkWriter#isAwaited is awaited}.
+     *
+     * @param plainBytes what the protocol returns for a plain {@link ChunkRange}; 0 for one chunk
+     */
+    public SnapshotFetcher(
+            NodeId peer,
+            ChunkWriter writer,
+            int plainBytes,
+            TransferTimer timer,
+            TransferBudget budget,
             Requester requester)
             throws IOException {
         this.peer = peer;
-        this.snapshot = snapshot;
-        this.store = store;
+        this.snapshot = writer.snapshot();
+        this.writer = writer;
+        this.form = new RequestForm(plainBytes);
         this.timer = timer;
+        this.budget = budget;
         this.requester = requester;
-        this.draft = store.receive(snapshot);
-        this.window = new TransferWindow(snapshot.size(), draft.size());
-        check(
-                draft.size() <= snapshot.size(),
-                "a transfer resumes after byte %d of a snapshot of %d bytes",
-                draft.size(),
-                snapshot.size());
+        writer.open();
     }
 
     public NodeId peer() {
         return peer;
     }
 
+    /** Whether all bytes have arrived. */
+    public boolean isComplete() {
+        return isComplete;
+    }
+
     /**
-     * Stores a chunk if it is the next one, and otherwise ignores it. Call {@link #poll}
-     * afterwards.
+     * Stores a chunk once it is the next one. Call {@link #poll} afterwards.
      *
      * @throws IOException if the chunk cannot be written, or the peer no longer has the snapshot
      */
     public void onChunk(NodeId from, SnapshotChunk chunk) throws IOException {
-        if (!from.equals(peer) || chunk.position() != snapshot.position()) {
+        ChunkRange range = ChunkRange.decode(chunk.offset());
+        Bytes bytes = chunk.bytes();
+        long left = snapshot.size() - range.offset();
+        if (window == null
+                || isComplete
+                || !from.equals(peer)
+                || chunk.position() != snapshot.position()
+                || range.offset() < 0
+                || bytes.size() > left) {
             return;
         }
-        if (!chunk.continues(snapshot, draft.size())) {
-            hasGap |= chunk.offset() == snapshot.size() ? isProbing : chunk.offset() > draft.size();
-            return;
-        }
-        if (chunk.bytes().isEmpty()) {
+        if (left == 0) {
+            isLost |= isProbing;
+        } else if (!bytes.isEmpty()) {
+            isMisread |= form.onChunk(range, bytes.size(), bytes.size() == left);
+            take(window, range.offset(), bytes);
+        } else if (form.serves(range)) {
             throw new IOException("its sender no longer has it");
+        } else {
+            isMisread |= form.fallBack();
         }
-        chunk.bytes().writeTo(draft.out());
-        long end = chunk.offset() + chunk.bytes().size();
-        check(
-                draft.size() == end,
-                "a chunk that ends at byte %d was written, but the snapshot has %d bytes",
-                end,
-                draft.size());
-        chunkBytes = chunk.bytes().size();
-        arrived.add(chunkBytes);
-        isProbing = false;
-        hasGap = false;
+    }
+
+    /** A copy of an earlier chunk counts as progress, since the next chunk waits behind it. */
+    private void take(TransferWindow open, long offset, Bytes bytes) throws IOException {
+        hasGap = offset > received;
+        hasProgressed |= !hasGap;
+        isProbing &= hasGap;
+        if (!hasGap || offset < open.requested()) {
+            early.put(offset, bytes);
+        }
+        while (!early.isEmpty() && early.firstKey() <= received) {
+            Map.Entry<Long, Bytes> next = early.pollFirstEntry();
+            long known = received - next.getKey();
+            if (known < next.getValue().size()) {
+                Bytes fresh = next.getValue().slice((int) known, next.getValue().size());
+                writer.write(received, fresh);
+                received += fresh.size();
+            }
+        }
     }
 
     /**
-     * Publishes the snapshot if it is complete. Otherwise sends the requests that are due.
+     * Reports a message that has followed the peer's chunks on their channel. It stands in for the
+     * answer to a probe, which the hosts of releases up to 0.5.0 do not send.
      *
-     * @return true if the snapshot was published, which ends the transfer
+     * @param sinceNanos the peer has sent it after it had the requests up to this time
+     */
+    public void onSignOfLife(long sinceNanos) {
+        hasGap |= !form.isSized() && timer.isLate(sinceNanos);
+    }
+
+    /**
+     * Sends the requests that are due, and publishes the snapshot once it is complete.
+     *
+     * @return true if the snapshot is published, which ends the transfer
      * @throws IOException if the transfer has timed out, or the snapshot has a wrong checksum or
      *     cannot be stored
      */
     public boolean poll(long nowNanos) throws IOException {
-        if (draft.size() == snapshot.size()) {
-            publish();
-            return true;
+        sentNanos = isPolled ? sentNanos : nowNanos;
+        isPolled = true;
+        if (window == null && writer.resumedBytes() >= 0) {
+            received = writer.resumedBytes();
+            window = new TransferWindow(received, new IdleRoundTrip(peer, budget.answers()));
         }
-        boolean hasProgressed = window.isEmpty() || !arrived.isEmpty();
-        arrived.forEach(bytes -> window.onChunk(bytes, nowNanos));
-        arrived.clear();
-        if (hasProgressed) {
+        if (window != null && !isComplete && received == snapshot.size()) {
+            isComplete = true;
+            timer.onCompleted();
+            writer.publish();
+        }
+        if (window == null || isComplete) {
+            timer.onProgress(nowNanos);
+            keepAlive(nowNanos);
+        } else {
+            checkProgress(window, nowNanos);
+            requestAhead(window, nowNanos);
+        }
+        return writer.isPublished();
+    }
+
+    private void checkProgress(TransferWindow open, long nowNanos) throws IOException {
+        open.onReceived(received, nowNanos);
+        if (isMisread) {
+            open.restart();
+            early.clear();
+        }
+        if (hasProgressed || open.isEmpty()) {
             timer.onProgress(nowNanos);
         } else if (timer.isTimedOut(nowNanos)) {
             timer.onTimedOut();
             throw new IOException("its sender does not respond");
-        } else if (timer.isRetryDue(nowNanos)) {
-            onLate(nowNanos);
+        } else if (isLost || timer.isRetryDue(nowNanos)) {
+            onLate(open, nowNanos);
         }
-        while (window.hasRoom()) {
-            requester.request(snapshot.position(), window.request(chunkBytes, nowNanos));
-        }
-        return false;
+        hasProgressed = false;
+        isLost = false;
+        isMisread = false;
     }
 
-    private void onLate(long nowNanos) {
+    private void onLate(TransferWindow open, long nowNanos) {
         timer.onRequestSent(nowNanos);
-        isProbing = !hasGap;
+        isProbing = !hasGap && !isLost;
         hasGap = false;
         if (isProbing) {
-            requester.request(snapshot.position(), snapshot.size());
-        } else {
-            window.onLoss();
+            send(form.range(snapshot.size(), 1), nowNanos);
+            return;
+        }
+        open.onLoss();
+        if (!form.isSized()) {
+            // The sized requests may have been lost instead of ignored, so the peer gets another.
+            form.fallBack();
+            send(new ChunkRange(received, 1), nowNanos);
         }
     }
 
-    private void publish() throws IOException {
-        draft.publish();
-        timer.onCompleted();
-        close();
-        long stored = store.current().map(SnapshotInfo::position).orElse(0L);
-        check(
-                stored >= snapshot.position(),
-                "a snapshot at position %d was fetched, but the stored one is at %d",
-                snapshot.position(),
-                stored);
+    private void requestAhead(TransferWindow open, long nowNanos) {
+        while (open.requested() < snapshot.size() && open.hasRoom()) {
+            int size = form.bytesFor(open.requestBytes());
+            int bytes = (int) Math.min(size, snapshot.size() - open.requested());
+            long heldBytes = open.requested() - received + writer.unwrittenBytes();
+            if (heldBytes >= budget.windowBytesMax()) {
+                writer.await();
+                break;
+            }
+            if (!budget.requested().tryReserve(bytes, nowNanos)) {
+                break;
+            }
+            send(form.range(open.request(bytes, nowNanos), bytes), nowNanos);
+        }
+        if (open.isEmpty()) {
+            keepAlive(nowNanos);
+        }
     }
 
-    /** Ends the transfer. The bytes of an incomplete snapshot are kept for a later attempt. */
-    public void close() {
-        closeDraft(draft);
+    private void keepAlive(long nowNanos) {
+        if (nowNanos - sentNanos > TransferTimer.RETRY_NANOS) {
+            send(new ChunkRange(snapshot.size(), 0), nowNanos);
+        }
+    }
+
+    private void send(ChunkRange range, long nowNanos) {
+        sentNanos = nowNanos;
+        requester.request(snapshot.position(), range.encode());
     }
 
     /**
-     * Closes the partly written file of an incoming snapshot. A failure only loses the chance to
-     * resume the transfer, so it is just logged.
+     * Ends the transfer, and closes its file on the calling thread. The bytes of an incomplete
+     * snapshot are kept for a later attempt.
      */
-    public static void closeDraft(SnapshotStore.Draft draft) {
-        try {
-            draft.close();
-        } catch (UncheckedIOException e) {
-            LOG.warn("the received part of a snapshot cannot be kept: {}", e.getMessage());
-        }
+    public void close() {
+        writer.close();
     }
 
     @Override

@@ -1,79 +1,57 @@
 package io.quorate.runtime.transfer;
 
-import static io.quorate.runtime.Invariant.check;
-
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
+import io.quorate.api.support.TransferBudget;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Serves chunks of this node's snapshots to the {@link SnapshotFetcher}s of peers. It keeps one
- * stream open for each peer and log, so a transfer can finish even if a newer snapshot replaces the
- * one being read.
+ * Serves this node's snapshots to the {@link SnapshotFetcher}s of peers, one chunk for each
+ * request. A peer's first request for a log opens a {@link ChunkReader}, which stays until it is
+ * idle.
  *
  * <p>Not thread-safe. Its methods block on the disk.
  */
 public final class SnapshotSource {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotSource.class);
-
-    /** A stream that no request has used for this long is closed. */
+    /** A reader that no request has used for this long is closed. */
     private static final long IDLE_NANOS = 30_000_000_000L;
 
     private record Transfer(NodeId peer, int log) {}
 
-    /** One peer's open snapshot. It keeps the last chunk, in case the peer retries its request. */
-    private static final class Reader {
-        private final SnapshotInfo snapshot;
-        private final InputStream in;
-        private long chunkOffset;
-        private Bytes chunk = Bytes.EMPTY;
-        private long usedNanos;
+    /** A reader, and the time and end of its latest request for bytes. */
+    private record Use(ChunkReader reader, long nanos, long end) {}
 
-        Reader(SnapshotInfo snapshot, InputStream in) {
-            this.snapshot = snapshot;
-            this.in = in;
-        }
-
-        boolean hasEnded() {
-            return chunkOffset + chunk.size() == snapshot.size();
-        }
-
-        boolean canServe(ChunkRequest request) {
-            return request.position() == snapshot.position()
-                    && (request.offset() == chunkOffset
-                            || request.offset() == chunkOffset + chunk.size());
-        }
-
-        Bytes read(long offset, int bytesMax) throws IOException {
-            if (offset == chunkOffset + chunk.size()) {
-                chunkOffset = offset;
-                chunk = Bytes.wrap(in.readNBytes(bytesMax));
-            }
-            return chunk;
-        }
-    }
-
-    private final int chunkBytes;
-    private final Map<Transfer, Reader> readers = new LinkedHashMap<>();
+    private final ChunkReader.Setup setup;
+    private final Map<Transfer, Use> uses = new LinkedHashMap<>();
 
     /**
      * @param chunkBytes the maximum size of a chunk
+     * @param lane the caller's own, for chunks that must wait for the node's rate
      */
-    public SnapshotSource(int chunkBytes) {
-        check(chunkBytes > 0, "a transfer cannot advance with chunks of %d bytes", chunkBytes);
-        this.chunkBytes = chunkBytes;
+    public SnapshotSource(
+            int chunkBytes, TransferBudget budget, LongSupplier clock, ChunkReader.Lane lane) {
+        this.setup =
+                new ChunkReader.Setup(
+                        chunkBytes,
+                        chunkBytes,
+                        budget.sent(),
+                        clock,
+                        (delayNanos, task) -> {
+                            if (delayNanos == 0) {
+                                task.run();
+                            } else {
+                                lane.after(delayNanos, task);
+                            }
+                        });
     }
 
     /**
@@ -88,91 +66,87 @@ public final class SnapshotSource {
     }
 
     /**
-     * Reads the chunk that a peer requests; empty if that snapshot is gone or unreadable.
+     * Answers a peer's request, now or later.
      *
      * @param log identifies {@code store}, if the caller serves several stores whose snapshots can
      *     have equal positions
      */
-    public Bytes read(
-            NodeId peer, int log, SnapshotStore store, ChunkRequest request, long nowNanos) {
+    public void serve(
+            NodeId peer,
+            int log,
+            SnapshotStore store,
+            ChunkRequest request,
+            ChunkReader.Reply reply) {
         Transfer transfer = new Transfer(peer, log);
-        try {
-            Reader reader = readers.get(transfer);
-            if (reader == null || !reader.canServe(request)) {
-                reader = open(transfer, store, request);
-            }
-            if (reader == null) {
-                return Bytes.EMPTY;
-            }
-            reader.usedNanos = nowNanos;
-            return reader.read(request.offset(), chunkBytes);
-        } catch (IOException e) {
-            LOG.warn(
-                    "the snapshot at position {} cannot be read for node {}: {}",
-                    request.position(),
-                    peer,
-                    e.getMessage());
-            close(transfer);
-            return Bytes.EMPTY;
+        ChunkRange range = ChunkRange.decode(request.offset());
+        Use use = uses.get(transfer);
+        ChunkReader reader =
+                use != null
+                                && use.reader.snapshot().position() == request.position()
+                                && !use.reader.isClosed()
+                        ? use.reader
+                        : open(transfer, store, request.position(), range);
+        if (reader == null || range.offset() < 0 || range.offset() > reader.snapshot().size()) {
+            reply.send(request.offset(), Bytes.EMPTY);
+            return;
         }
+        boolean isProbe = use != null && range.offset() == reader.snapshot().size();
+        uses.put(
+                transfer,
+                new Use(
+                        reader,
+                        setup.clock().getAsLong(),
+                        isProbe ? use.end : reader.endOf(range)));
+        reader.onRequest(range, reply);
     }
 
-    /**
-     * Opens the requested snapshot at the requested offset, or returns null if it is not the
-     * current one or has no byte there, as for a probe.
-     */
-    private @Nullable Reader open(Transfer transfer, SnapshotStore store, ChunkRequest request)
-            throws IOException {
-        SnapshotInfo snapshot = offer(store, request.position()).orElse(null);
+    /** Returns null if the snapshot is not the current one, or has no byte in the range. */
+    private @Nullable ChunkReader open(
+            Transfer transfer, SnapshotStore store, long position, ChunkRange range) {
+        SnapshotInfo snapshot = offer(store, position).orElse(null);
         if (snapshot == null
-                || snapshot.position() != request.position()
-                || request.offset() < 0
-                || request.offset() >= snapshot.size()) {
+                || snapshot.position() != position
+                || range.offset() < 0
+                || range.offset() >= snapshot.size()) {
             return null;
         }
-        close(transfer);
         // A peer may repair thousands of groups, one after the other.
-        closeIf((other, reader) -> other.peer().equals(transfer.peer()) && reader.hasEnded());
-        Reader reader = new Reader(snapshot, store.open(snapshot));
-        readers.put(transfer, reader);
-        reader.in.skipNBytes(request.offset());
-        reader.chunkOffset = request.offset();
-        return reader;
+        closeIf(
+                (other, use) ->
+                        other.equals(transfer)
+                                || (other.peer.equals(transfer.peer)
+                                        && use.end == use.reader.snapshot().size()
+                                        && use.reader.isIdle()));
+        try {
+            return new ChunkReader(transfer.peer, store, snapshot, setup);
+        } catch (IOException replaced) {
+            return null;
+        }
     }
 
-    /** Whether no stream is open. */
+    /** Whether no reader is open. */
     public boolean isIdle() {
-        return readers.isEmpty();
+        return uses.isEmpty();
     }
 
-    /** Closes idle streams, so that replaced snapshots can be deleted. Call it periodically. */
+    /** Closes idle readers, so that replaced snapshots can be deleted. Call it periodically. */
     public void closeIdle(long nowNanos) {
-        closeIf((transfer, reader) -> nowNanos - reader.usedNanos > IDLE_NANOS);
+        closeIf((transfer, use) -> nowNanos - use.nanos > IDLE_NANOS);
     }
 
-    private void closeIf(BiPredicate<Transfer, Reader> which) {
-        new LinkedHashMap<>(readers)
+    private void closeIf(BiPredicate<Transfer, Use> which) {
+        new LinkedHashMap<>(uses)
                 .forEach(
-                        (transfer, reader) -> {
-                            if (which.test(transfer, reader)) {
-                                close(transfer);
+                        (transfer, use) -> {
+                            if (which.test(transfer, use)) {
+                                uses.remove(transfer);
+                                use.reader.close();
                             }
                         });
     }
 
-    private void close(Transfer transfer) {
-        Reader reader = readers.remove(transfer);
-        try {
-            if (reader != null) {
-                reader.in.close();
-            }
-        } catch (IOException e) {
-            LOG.debug("the snapshot that node {} has read cannot be closed", transfer.peer(), e);
-        }
-    }
-
-    /** Closes all streams. */
+    /** Closes all readers. */
     public void close() {
-        List.copyOf(readers.keySet()).forEach(this::close);
+        closeIf((transfer, use) -> true);
     }
 }

@@ -3,77 +3,144 @@ package io.quorate.runtime.transfer;
 import java.util.ArrayDeque;
 
 /**
- * Decides how far ahead the receiver of a snapshot requests bytes: by twice what has arrived within
- * the last round trip. So the stream fills a link of any length, but only a short queue builds
- * before a thin one. The round trip is the wait for the first chunk, which includes the sender's
- * disk.
+ * Decides how far ahead the receiver of a snapshot requests bytes, and in what pieces. The window
+ * holds what the link carries in one {@link IdleRoundTrip}, and in a short extra time. So the
+ * transfer fills a link of any length, and the log waits for about that extra time behind it.
  *
- * <p>Invariant: another request is due only while at most {@link #AHEAD_BYTES_MAX} are outstanding.
+ * <p>The link's rate is measured in rounds. A round is the bytes that are open at one time, and its
+ * rate is that at which they arrive, from the moment when the first could have.
  */
-public final class TransferWindow {
+final class TransferWindow {
 
-    /** Bounds the bytes in flight, beside those of one request. */
-    public static final long AHEAD_BYTES_MAX = 16 << 20;
+    /** The extra time is a quarter of the round trip, but at least this. */
+    private static final long QUEUE_NANOS_MIN = 1_000_000;
 
-    private record Arrival(long nanos, int bytes) {}
+    private static final int REQUEST_BYTES_MIN = 4 << 10;
 
-    private final long size;
-    private final ArrayDeque<Arrival> recent = new ArrayDeque<>();
-    private long recentBytes;
-    private long received;
-    private long requested;
-    private long firstRequestNanos;
-    private long roundTripNanos = -1;
+    private static final long BYTES_MIN = 2 * REQUEST_BYTES_MIN;
 
     /**
-     * @param received how many of the snapshot's {@code size} bytes are there already
+     * One fast round may be a shaper's burst, so the window grows by little at first, and by more
+     * with each such round in a row. A new window starts at the fastest growth.
      */
-    public TransferWindow(long size, long received) {
-        this.size = size;
+    private static final double GROWTH_MIN = 1.25;
+
+    private static final double GROWTH_MAX = 16;
+
+    private record Request(long offset, long nanos) {}
+
+    private record Round(long from, long to, long startNanos) {}
+
+    private final IdleRoundTrip roundTrip;
+
+    /** The requests whose first byte has not arrived. */
+    private final ArrayDeque<Request> open = new ArrayDeque<>();
+
+    private long received;
+    private long requested;
+    private long bytes = 8 * REQUEST_BYTES_MIN;
+    private int requestBytes = REQUEST_BYTES_MIN;
+    private double growth = GROWTH_MAX;
+    private Round round = new Round(0, 0, 0);
+    private long arrivalNanos;
+
+    /** The fastest answer of the present round. */
+    private long fastestNanos = Long.MAX_VALUE;
+
+    /**
+     * @param received how many of the snapshot's bytes are there already
+     */
+    TransferWindow(long received, IdleRoundTrip roundTrip) {
+        this.roundTrip = roundTrip;
         this.received = received;
         this.requested = received;
     }
 
-    /** The offset of the next chunk. */
-    public long received() {
-        return received;
+    /** The offset of the next request. */
+    long requested() {
+        return requested;
     }
 
     /** Whether all requested bytes have arrived. */
-    public boolean isEmpty() {
+    boolean isEmpty() {
         return requested == received;
     }
 
     /** Whether another request is due. */
-    public boolean hasRoom() {
-        return requested < size
-                && requested - received <= Math.min(AHEAD_BYTES_MAX, 2 * recentBytes);
+    boolean hasRoom() {
+        return roundTrip.isMeasuring() ? isEmpty() : requested - received < bytes;
+    }
+
+    /** The size that the next request should have. */
+    int requestBytes() {
+        return roundTrip.isMeasuring() ? REQUEST_BYTES_MIN : requestBytes;
     }
 
     /** Records the next request, for this many bytes, and returns its offset. */
-    public long request(int bytes, long nowNanos) {
-        long offset = requested;
-        requested = Math.min(size, requested + bytes);
-        firstRequestNanos = roundTripNanos < 0 ? nowNanos : firstRequestNanos;
-        return offset;
+    long request(int size, long nowNanos) {
+        arrivalNanos = isEmpty() ? nowNanos : arrivalNanos;
+        open.addLast(new Request(requested, nowNanos));
+        requested += size;
+        return requested - size;
     }
 
-    /** Records the arrival of the next chunk. */
-    public void onChunk(int bytes, long nowNanos) {
-        received += bytes;
-        requested = Math.max(requested, received);
-        roundTripNanos = roundTripNanos < 0 ? nowNanos - firstRequestNanos : roundTripNanos;
-        recent.addLast(new Arrival(nowNanos, bytes));
-        recentBytes += bytes;
-        while (nowNanos - recent.getFirst().nanos > roundTripNanos) {
-            recentBytes -= recent.removeFirst().bytes;
+    /** Records that all bytes before {@code end} have arrived. */
+    void onReceived(long end, long nowNanos) {
+        if (end == received) {
+            return;
         }
+        long sentNanos = open.isEmpty() ? arrivalNanos : open.getFirst().nanos;
+        while (!open.isEmpty() && open.getFirst().offset < end) {
+            long nanos = open.removeFirst().nanos;
+            roundTrip.onAnswer(nanos, nowNanos);
+            fastestNanos = Math.min(fastestNanos, nowNanos - nanos);
+        }
+        if (round.to <= received && !roundTrip.isMeasuring() && roundTrip.nanos() > 0) {
+            long dueInNanos = Math.min(0, sentNanos + roundTrip.nanos() - nowNanos);
+            round =
+                    new Round(
+                            received,
+                            requested,
+                            nowNanos + Math.max(dueInNanos, arrivalNanos - nowNanos));
+        }
+        if (received < round.to && round.to <= end) {
+            resize((round.to - round.from) / (double) Math.max(1, nowNanos - round.startNanos));
+            roundTrip.onRound(round.to - round.from, nowNanos);
+        }
+        received = end;
+        requested = Math.max(requested, end);
+        arrivalNanos = nowNanos;
     }
 
-    /** Forgets the outstanding requests, whose bytes are lost, and starts small again. */
-    public void onLoss() {
+    private void resize(double bytesPerNano) {
+        long queueNanos = Math.max(QUEUE_NANOS_MIN, roundTrip.nanos() / 4);
+        long nanos = roundTrip.nanos() + queueNanos;
+        double factor = bytesPerNano * nanos / bytes;
+        // If even the fastest answer has waited too long, others share the link and its rate.
+        factor =
+                fastestNanos > nanos && fastestNanos < Long.MAX_VALUE
+                        ? Math.min(factor, (double) nanos / fastestNanos)
+                        : factor;
+        fastestNanos = Long.MAX_VALUE;
+        bytes = (long) (bytes * Math.max(1 / GROWTH_MIN, Math.min(growth, factor)));
+        bytes = Math.max(bytes, Math.max(BYTES_MIN, roundTrip.windowBytesMin()));
+        growth = factor < GROWTH_MIN ? GROWTH_MIN : Math.min(GROWTH_MAX, 2 * growth - 1);
+        // A chunk reaches the link at once, so it must be shorter than the extra time.
+        double size = (double) bytes * queueNanos / nanos / 2;
+        requestBytes = (int) Math.max(REQUEST_BYTES_MIN, Math.min(ChunkRange.BYTES_MAX, size));
+    }
+
+    /** Forgets the open requests, so that their bytes are requested again. */
+    void restart() {
         requested = received;
-        recent.clear();
-        recentBytes = 0;
+        open.clear();
+        round = new Round(0, 0, 0);
+    }
+
+    /** As {@link #restart}, with half the window, since a queue may have overflowed. */
+    void onLoss() {
+        restart();
+        bytes = Math.max(BYTES_MIN, bytes / 2);
+        growth = GROWTH_MIN;
     }
 }

@@ -1,10 +1,20 @@
 /**
- * Transfers a snapshot between nodes in chunks that the receiver requests. A node that missed an
- * engine change and a node under repair both run a {@link
- * io.quorate.runtime.transfer.SnapshotFetcher} against a peer's {@link
- * io.quorate.runtime.transfer.SnapshotSource}, each with the messages of its own protocol. A
- * lagging follower gets its snapshot through separate code in the host, whose loop must not wait
- * for the disk; it has the same window, timer and checks on chunks.
+ * The one way in which a snapshot travels between nodes: to a follower that catches up, to a
+ * replica that joins again, after a missed engine change, and for a repair. The receiver requests
+ * the bytes. Each of those protocols has only its own messages, a {@link ChunkRequest} and a {@link
+ * SnapshotChunk}.
+ *
+ * <p>To change a replica's download, begin at {@link SnapshotFetcher}.
+ *
+ * <ul>
+ *   <li>The receiver: {@link SnapshotFetcher} decides what to request and when. Its {@link
+ *       TransferWindow} follows the link and its {@link IdleRoundTrip}, its {@link TransferTimer}
+ *       says what is late, and its {@link ChunkWriter} stores the bytes.
+ *   <li>The sender: a {@link ChunkReader} answers the requests for one snapshot, and a {@link
+ *       SnapshotSource} opens and closes readers for peers that come unannounced.
+ *   <li>The wire: a {@link ChunkRange} is what a request asks for. {@link RequestForm} falls back
+ *       to the requests of releases up to 0.5.0.
+ * </ul>
  *
  * <p>Internal: the module does not export this package.
  */

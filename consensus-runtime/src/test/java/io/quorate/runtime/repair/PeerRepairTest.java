@@ -72,7 +72,7 @@ class PeerRepairTest {
         assertThat(rig.sent).noneMatch(RepairMessage.Fetch.class::isInstance);
 
         rig.deliver(offer(5, 1));
-        assertThat(rig.sent).contains(new RepairMessage.Fetch(0, 5, 0));
+        assertThat(rig.sent).contains(new RepairMessage.Fetch(0, 5, 1L << 44));
     }
 
     @ParameterizedTest

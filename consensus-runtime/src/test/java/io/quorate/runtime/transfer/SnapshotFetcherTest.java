@@ -2,6 +2,7 @@ package io.quorate.runtime.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
@@ -11,6 +12,7 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
+import io.quorate.api.support.TransferBudget;
 import io.quorate.runtime.InvariantViolation;
 import io.quorate.runtime.storage.MemoryStorageProvider;
 import java.io.IOException;
@@ -31,6 +33,7 @@ class SnapshotFetcherTest {
     private static final NodeId SERVER = NodeId.of(1);
     private static final NodeId CLIENT = NodeId.of(2);
     private static final int CHUNK_BYTES = 7;
+    private static final TransferBudget BUDGET = TransferBudget.of(0, 1 << 20);
     private static final long SECOND = 1_000_000_000L;
 
     private record Request(long position, long offset) implements ChunkRequest {}
@@ -40,8 +43,12 @@ class SnapshotFetcherTest {
     @TempDir Path directory;
 
     private final ArrayDeque<Request> requests = new ArrayDeque<>();
-    private final SnapshotSource source = new SnapshotSource(CHUNK_BYTES);
     private long now = -5 * SECOND;
+    private final SnapshotSource source = source(CHUNK_BYTES);
+
+    /** Whether the source takes a sized range for an offset, as releases up to 0.5.0 do. */
+    private boolean isSourceOld;
+
     private Storage storage;
     private SnapshotStore from;
     private SnapshotStore to;
@@ -86,6 +93,33 @@ class SnapshotFetcherTest {
     }
 
     @Test
+    void arrivesFromASourceThatKnowsOnlyPlainRanges() throws IOException {
+        isSourceOld = true;
+        SnapshotFetcher fetcher = fetcher(take(10, "a state of more than one chunk"));
+        int served = 0;
+        for (; !fetcher.poll(now); served++) {
+            fetcher.onChunk(SERVER, serve());
+        }
+
+        assertThat(read(to)).isEqualTo("a state of more than one chunk");
+        assertThat(served).as("one refusal, and each chunk once").isEqualTo(6);
+    }
+
+    @Test
+    void chunksThatOvertakeEachOtherAreNotRequestedAgain() throws IOException {
+        SnapshotFetcher fetcher = fetcher(take(10, "a state of more than one chunk"));
+        step(fetcher);
+        fetcher.poll(now);
+        while (!requests.isEmpty()) {
+            requests.addFirst(requests.removeLast());
+            fetcher.onChunk(SERVER, serve());
+        }
+
+        assertThat(fetcher.poll(now)).isTrue();
+        assertThat(read(to)).isEqualTo("a state of more than one chunk");
+    }
+
+    @Test
     void continuesThoughANewerSnapshotHasReplacedIt() throws IOException {
         SnapshotFetcher fetcher = fetcher(take(10, "the older state"));
         step(fetcher);
@@ -100,21 +134,20 @@ class SnapshotFetcherTest {
     @Test
     void aPeerKeepsAStreamForEachLogUntilItHasReadAll() throws IOException {
         take(10, "the older state");
-        source.read(CLIENT, 1, from, new Request(10, 0), now);
-        source.read(CLIENT, 2, from, new Request(10, 14), now);
-        source.read(CLIENT, 3, from, new Request(10, 0), now);
+        read(1, from, new Request(10, 0));
+        read(2, from, new Request(10, 14));
+        read(3, from, new Request(10, 0));
         take(20, "the newer state");
 
-        assertThat(source.read(CLIENT, 1, from, new Request(10, 7), now).toUtf8())
-                .isEqualTo("er stat");
-        assertThat(source.read(CLIENT, 2, from, new Request(10, 14), now).toUtf8()).isEmpty();
+        assertThat(read(1, from, new Request(10, 7)).toUtf8()).isEqualTo("er stat");
+        assertThat(read(2, from, new Request(10, 14)).toUtf8()).isEmpty();
     }
 
     @Test
     void failsWhenTheSourceNoLongerHasIt() throws IOException {
         SnapshotFetcher fetcher = fetcher(take(10, "the older state"));
         take(20, "the newer state");
-
+        step(fetcher);
         assertThatThrownBy(() -> step(fetcher)).hasMessageContaining("no longer has it");
     }
 
@@ -133,9 +166,10 @@ class SnapshotFetcherTest {
 
     @Test
     void aLateChunkIsRequestedAgainOnlyIfAProbeOvertakesIt() throws IOException {
-        SnapshotFetcher fetcher = fetcher(take(10, "a state"));
-        Request chunk = new Request(10, 0);
-        Request probe = new Request(10, 7);
+        SnapshotFetcher fetcher = fetcher(take(10, "two of 7 bytes"));
+        Request chunk = new Request(10, new ChunkRange(7, 7).encode());
+        Request probe = new Request(10, new ChunkRange(14, 1).encode());
+        step(fetcher);
 
         fetcher.poll(now);
         fetcher.poll(now + TransferTimer.RETRY_NANOS);
@@ -194,6 +228,7 @@ class SnapshotFetcherTest {
         SnapshotInfo snapshot = take(10, "ab");
         SnapshotFetcher fetcher = fetcher(snapshot);
 
+        fetcher.poll(now);
         fetcher.onChunk(NodeId.of(3), new Chunk(10, 0, Bytes.utf8("x")));
         fetcher.onChunk(SERVER, new Chunk(11, 0, Bytes.utf8("x")));
         fetcher.onChunk(SERVER, new Chunk(10, 0, Bytes.utf8("xyz")));
@@ -204,6 +239,7 @@ class SnapshotFetcherTest {
     @Test
     void aSnapshotWithWrongBytesIsNotPublished() throws IOException {
         SnapshotFetcher fetcher = fetcher(take(10, "ab"));
+        fetcher.poll(now);
         fetcher.onChunk(SERVER, new Chunk(10, 0, Bytes.utf8("xy")));
 
         assertThatThrownBy(() -> fetcher.poll(now)).isInstanceOf(IOException.class);
@@ -214,11 +250,10 @@ class SnapshotFetcherTest {
     void theSourceServesNothingOutsideTheSnapshotOrFromAnotherLog() throws IOException {
         take(10, "a state of two chunks");
 
-        assertThat(source.read(CLIENT, 1, from, new Request(10, -1), now)).isEqualTo(Bytes.EMPTY);
-        assertThat(source.read(CLIENT, 1, from, new Request(10, 99), now)).isEqualTo(Bytes.EMPTY);
-        assertThat(source.read(CLIENT, 1, from, new Request(10, 0), now).toUtf8())
-                .isEqualTo("a state");
-        assertThat(source.read(CLIENT, 2, to, new Request(10, 0), now)).isEqualTo(Bytes.EMPTY);
+        assertThat(read(1, from, new Request(10, -1))).isEqualTo(Bytes.EMPTY);
+        assertThat(read(1, from, new Request(10, 99))).isEqualTo(Bytes.EMPTY);
+        assertThat(read(1, from, new Request(10, 0)).toUtf8()).isEqualTo("a state");
+        assertThat(read(2, to, new Request(10, 0))).isEqualTo(Bytes.EMPTY);
     }
 
     @Test
@@ -259,7 +294,7 @@ class SnapshotFetcherTest {
                         "receive",
                         overriding(SnapshotStore.Draft.class, draft, "size", 0L));
         assertBreaks("ends at byte 2", () -> step(fetcher(snapshot)));
-        assertBreaks("chunks of 0 bytes", () -> new SnapshotSource(0));
+        assertBreaks("chunks of 0 bytes", () -> source(0));
     }
 
     private static void assertBreaks(String rule, ThrowingCallable call) {
@@ -285,8 +320,22 @@ class SnapshotFetcherTest {
 
     private Chunk serve() {
         Request request = requests.remove();
+        boolean isRefused = isSourceOld && ChunkRange.decode(request.offset()).isSized();
         return new Chunk(
-                request.position(), request.offset(), source.read(CLIENT, 1, from, request, now));
+                request.position(),
+                request.offset(),
+                isRefused ? Bytes.EMPTY : read(1, from, request));
+    }
+
+    private SnapshotSource source(int chunkBytes) {
+        return new SnapshotSource(
+                chunkBytes, BUDGET, () -> now, (delay, task) -> fail("there is no rate"));
+    }
+
+    private Bytes read(int log, SnapshotStore store, Request request) {
+        ArrayDeque<Bytes> answers = new ArrayDeque<>();
+        source.serve(CLIENT, log, store, request, (offset, bytes) -> answers.add(bytes));
+        return answers.remove();
     }
 
     private SnapshotFetcher fetcher(SnapshotInfo snapshot) throws IOException {
@@ -295,6 +344,7 @@ class SnapshotFetcherTest {
                 snapshot,
                 to,
                 new TransferTimer(now),
+                BUDGET,
                 (position, offset) -> requests.add(new Request(position, offset)));
     }
 

@@ -12,6 +12,7 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportLimits;
+import io.quorate.api.support.TransferBudget;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -163,6 +164,11 @@ final class InMemoryTransport implements Transport {
     @Override
     public int payloadBytesMax() {
         return limits.payloadBytesMax();
+    }
+
+    @Override
+    public TransferBudget transfers() {
+        return TransferBudget.of(0, limits.queueBytesMax());
     }
 
     @Override

@@ -62,6 +62,10 @@ public record NetSettings(
     static final String RECONNECT_MIN = "reconnect_min";
     static final String RECONNECT_MAX = "reconnect_max";
     static final String BATCH_BYTES = "batch_bytes_max";
+    static final String TRANSFER_RATE = "transfer_bytes_per_second";
+
+    /** Below this rate, a transfer would time out between two chunks. */
+    private static final long TRANSFER_RATE_MIN = 64 << 10;
 
     /** The name for no compression. */
     private static final String NONE = "none";
@@ -145,7 +149,13 @@ public record NetSettings(
                         1 << 10,
                         BATCH_BYTES_MAX,
                         "How many bytes of envelopes one write has, unless one envelope is"
-                                + " larger."));
+                                + " larger."),
+                Setting.size(
+                        TRANSFER_RATE,
+                        0,
+                        0,
+                        1L << 40,
+                        "The most that a node sends of snapshots in a second, and the most that it receives, for all its groups together; at least 64 KiB. With 0, transfers take what the link has left."));
     }
 
     private static Setting millis(String key, long value, long min, long max, String description) {
@@ -197,6 +207,11 @@ public record NetSettings(
         ordered(settings, KEEPALIVE, 2, KEEPALIVE_TIMEOUT, "at least twice")
                 .ifPresent(problems::add);
         ordered(settings, RECONNECT_MIN, 1, RECONNECT_MAX, "at least").ifPresent(problems::add);
+        long rate = transferRate(settings);
+        if (rate > 0 && rate < TRANSFER_RATE_MIN) {
+            problems.add(
+                    new SettingProblem(TRANSFER_RATE, "must be at least 64KiB, or 0 for no limit"));
+        }
         return problems;
     }
 
@@ -222,6 +237,10 @@ public record NetSettings(
         return tls(settings, self)
                 .map(files -> files.validity(files.read(new CertificateIdentity(cluster, self))))
                 .orElse(List.of());
+    }
+
+    static long transferRate(Settings settings) {
+        return settings.size(TRANSFER_RATE);
     }
 
     /** Whether to compress batches. */

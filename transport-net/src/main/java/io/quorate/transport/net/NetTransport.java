@@ -14,6 +14,7 @@ import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.support.HostLookups;
 import io.quorate.api.support.OpenParts;
+import io.quorate.api.support.TransferBudget;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class NetTransport implements Transport {
     private final TransportContext context;
     private final LocalNode local;
     private final Network network;
+    private final TransferBudget transfers;
     private final Optional<TlsReload> tls;
     private final HostPort address;
     private final HostLookups lookups;
@@ -100,6 +102,10 @@ public final class NetTransport implements Transport {
                         settings,
                         context.limits(),
                         network.carriesLargePayloads());
+        this.transfers =
+                TransferBudget.of(
+                        NetSettings.transferRate(context.settings()),
+                        context.limits().queueBytesMax());
         this.network = network;
         this.tls = tls;
         this.lookups = new HostLookups(context.names()::lookUp);
@@ -184,6 +190,11 @@ public final class NetTransport implements Transport {
     @Override
     public int payloadBytesMax() {
         return context.limits().payloadBytesMax();
+    }
+
+    @Override
+    public TransferBudget transfers() {
+        return transfers;
     }
 
     @Override

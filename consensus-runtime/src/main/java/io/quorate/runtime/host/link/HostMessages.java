@@ -4,7 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Envelope;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.support.Checksums;
+import io.quorate.runtime.transfer.ChunkRange;
 import io.quorate.runtime.transfer.SnapshotChunk;
+import io.quorate.runtime.transfer.SnapshotFetcher;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.UUID;
@@ -13,8 +15,7 @@ import java.util.UUID;
  * The wire format of the messages between hosts: the envelope kinds, and the payloads of snapshot
  * transfers and of the {@code BootHandshake}. Numbers are big-endian.
  *
- * <p>The receiver of a snapshot requests its chunks, a window of them with each request. So it
- * controls the pace, and requests lost chunks again.
+ * <p>The receiver of a snapshot requests its chunks, as {@link SnapshotFetcher} says.
  */
 public final class HostMessages {
 
@@ -25,8 +26,9 @@ public final class HostMessages {
     public static final int OFFER = 1;
 
     /**
-     * Requests a window of chunks, starting at an offset. If the offset is the end of the snapshot,
-     * the message only reports that the receiver is still storing or installing the snapshot.
+     * Requests a {@link ChunkRange}; a plain one gets {@link #PLAIN_FETCH_BYTES}. At the end of the
+     * snapshot, a plain range only reports that the receiver is alive, and a sized one is a probe,
+     * which gets an empty chunk.
      */
     public static final int FETCH = 2;
 
@@ -97,7 +99,7 @@ public final class HostMessages {
     public record Offer(SnapshotInfo snapshot, Bytes announcement) {}
 
     /**
-     * Requests a window of chunks, starting at {@code offset}, of the snapshot at {@code position}.
+     * Requests the encoded {@link ChunkRange} {@code offset} of the snapshot at {@code position}.
      */
     public record Fetch(long position, long offset) {}
 
@@ -105,6 +107,8 @@ public final class HostMessages {
     public record Chunk(long position, long offset, Bytes bytes) implements SnapshotChunk {}
 
     public static final int CHUNK_OVERHEAD_BYTES = 20;
+
+    public static final int PLAIN_FETCH_BYTES = 2 << 20;
 
     private static final int INTRODUCTION_BYTES = Boot.BYTES + 2 * Long.BYTES;
 
@@ -164,7 +168,7 @@ public final class HostMessages {
     }
 
     public static Chunk readChunk(Bytes bytes) {
-        if (bytes.size() <= CHUNK_OVERHEAD_BYTES) {
+        if (bytes.size() < CHUNK_OVERHEAD_BYTES) {
             throw new IllegalArgumentException("a chunk is truncated");
         }
         ByteBuffer in = bytes.asByteBuffer();

@@ -7,39 +7,30 @@ import io.quorate.api.OperationProgress;
 import io.quorate.api.Progress;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
-import io.quorate.api.SnapshotStore.Draft;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.FutureFailure;
 import io.quorate.api.support.Shortage;
+import io.quorate.api.support.TransferBudget;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.host.link.HostMessages;
 import io.quorate.runtime.host.link.Outbox;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Attempt;
+import io.quorate.runtime.transfer.ChunkWriter;
 import io.quorate.runtime.transfer.SnapshotFetcher;
 import io.quorate.runtime.transfer.TransferTimer;
-import io.quorate.runtime.transfer.TransferWindow;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives a snapshot that the leader offers for catching up. It requests the bytes ahead of their
- * arrival, within a {@link TransferWindow}, writes and publishes it on the background lane, and
- * restores the state machine from it on the apply lane. While it waits for its own disk, it reports
- * that to the sender, and neither side times out.
- *
- * <p>Bytes are requested again only if they are late, and something else has arrived on their
- * channel: a later chunk, or the offer, which the sender keeps repeating.
+ * Receives a snapshot that the leader offers for catching up. A {@link SnapshotFetcher} downloads
+ * it, on the loop lane, and stores it on the background lane. This class then restores the state
+ * machine from it on the apply lane, and tells the sender how the transfer has ended.
  */
 final class SnapshotReceiver {
-
-    /** Fetching pauses while more than this many received bytes wait to be written. */
-    static final long UNWRITTEN_BYTES_MAX = 16 << 20;
 
     /** After this long without progress, a transfer may be replaced by another node's offer. */
     private static final long STALLED_NANOS = 4 * TransferTimer.RETRY_NANOS;
@@ -66,27 +57,33 @@ final class SnapshotReceiver {
         void stateMachineFailed(ConsensusError why, Throwable cause);
     }
 
-    private static final class Incoming {
+    private final class Incoming {
         private final NodeId from;
         private final SnapshotInfo snapshot;
-        private @Nullable Draft draft;
-        private boolean open;
-        private boolean complete;
-        private TransferWindow window;
+        private final SnapshotFetcher fetcher;
+        private final ChunkWriter writer;
+        private boolean isStored;
 
-        /** Whether a chunk beyond the next one has arrived since the last progress. */
-        private boolean hasGap;
-
-        /** Whether fetching has paused until the disk has written more of the received bytes. */
-        private boolean paused;
-
-        private long reportedNanos;
-
-        Incoming(NodeId from, SnapshotInfo snapshot, long nowNanos) {
+        Incoming(NodeId from, SnapshotInfo snapshot) throws IOException {
             this.from = from;
             this.snapshot = snapshot;
-            this.reportedNanos = nowNanos;
-            this.window = new TransferWindow(snapshot.size(), 0);
+            this.writer =
+                    new ChunkWriter(
+                            store, snapshot, task -> lanes.background(() -> onDisk(this, task)));
+            this.fetcher =
+                    new SnapshotFetcher(
+                            from,
+                            writer,
+                            HostMessages.PLAIN_FETCH_BYTES,
+                            timer,
+                            budget,
+                            (position, offset) ->
+                                    outbox.send(
+                                            Channel.BULK,
+                                            from,
+                                            HostMessages.FETCH,
+                                            HostMessages.fetch(
+                                                    new HostMessages.Fetch(position, offset))));
         }
     }
 
@@ -97,7 +94,7 @@ final class SnapshotReceiver {
     private final Outbox<?> outbox;
     private final Host host;
     private final TransferTimer timer;
-    private final AtomicLong unwrittenBytes = new AtomicLong();
+    private final TransferBudget budget;
     private @Nullable Incoming incoming;
 
     SnapshotReceiver(
@@ -105,7 +102,9 @@ final class SnapshotReceiver {
             SnapshotStore store,
             Lanes lanes,
             Outbox<?> outbox,
+            TransferBudget budget,
             Host host) {
+        this.budget = budget;
         this.stateMachine = stateMachine;
         this.store = store;
         this.lanes = lanes;
@@ -122,7 +121,7 @@ final class SnapshotReceiver {
         Incoming transfer = incoming;
         return transfer != null
                 && !transfer.from.equals(from)
-                && (awaitsDisk(transfer) || timer.silentNanos(lanes.nanoTime()) < STALLED_NANOS);
+                && (isInstalling() || timer.silentNanos(lanes.nanoTime()) < STALLED_NANOS);
     }
 
     boolean isIdle() {
@@ -131,12 +130,12 @@ final class SnapshotReceiver {
 
     /** Whether a transfer has bytes left to fetch. */
     boolean isFetching() {
-        return incoming != null && !incoming.complete;
+        return incoming != null && !incoming.fetcher.isComplete();
     }
 
     /** Whether a snapshot has arrived whole, and is being stored or restored. */
     boolean isInstalling() {
-        return incoming != null && incoming.complete;
+        return incoming != null && incoming.fetcher.isComplete();
     }
 
     /** Changes while the state machine reads a peer's snapshot. Any thread may ask. */
@@ -144,40 +143,32 @@ final class SnapshotReceiver {
         return restoring.read().map(OperationProgress::ticks).orElse(0L);
     }
 
-    private static boolean awaitsDisk(Incoming transfer) {
-        return !transfer.open || transfer.paused || transfer.complete;
-    }
-
     /** Starts to fetch a snapshot that the core has accepted. */
     void accept(NodeId from, SnapshotInfo snapshot) {
         Incoming transfer = incoming;
         if (transfer != null) {
             boolean same = transfer.from.equals(from) && transfer.snapshot.equals(snapshot);
-            if (same && !awaitsDisk(transfer)) {
-                retryIfLate(transfer);
+            if (same) {
+                transfer.fetcher.onSignOfLife(lanes.nanoTime() - host.roundTripNanos());
             }
-            if (same || transfer.complete) {
+            if (same || isInstalling()) {
                 return;
             }
             end(transfer);
         }
-        Incoming started = new Incoming(from, snapshot, lanes.nanoTime());
-        incoming = started;
-        lanes.background(() -> open(started));
+        try {
+            incoming = new Incoming(from, snapshot);
+        } catch (IOException e) {
+            throw Invariant.violation("the loop lane has used the disk: " + e);
+        }
+        poll();
     }
 
-    private void open(Incoming opening) {
-        tryToStore(
-                opening,
-                () -> {
-                    Draft draft = store.receive(opening.snapshot);
-                    long have = draft.size();
-                    host.onLoop(() -> opened(opening, draft, have));
-                });
-    }
-
-    private void tryToStore(Incoming transfer, Attempt.Action action) {
-        Attempt.run(action, failure -> host.onLoop(() -> notStored(transfer, failure)));
+    private void onDisk(Incoming transfer, ChunkWriter.Task task) {
+        if (Attempt.run(task::run, failure -> host.onLoop(() -> notStored(transfer, failure)))
+                && transfer.writer.isAwaited()) {
+            host.onLoop(this::poll);
+        }
     }
 
     private void notStored(Incoming transfer, Throwable failure) {
@@ -188,140 +179,29 @@ final class SnapshotReceiver {
         }
     }
 
-    private void opened(Incoming opened, Draft draft, long have) {
-        opened.draft = draft;
-        if (incoming != opened) {
-            lanes.background(() -> SnapshotFetcher.closeDraft(draft));
-            return;
-        }
-        Invariant.check(
-                have <= opened.snapshot.size(),
-                "the store has %d bytes of a snapshot of %d",
-                have,
-                opened.snapshot.size());
-        opened.open = true;
-        timer.onProgress(lanes.nanoTime());
-        opened.window = new TransferWindow(opened.snapshot.size(), have);
-        proceed(opened);
-    }
-
     void onChunk(NodeId from, HostMessages.Chunk chunk) {
+        advance(fetcher -> fetcher.onChunk(from, chunk));
+    }
+
+    /** Lets the transfer go on after a tick, or after work of its disk. */
+    void poll() {
+        advance(fetcher -> {});
+    }
+
+    private void advance(SnapshotFetcher.Step step) {
         Incoming transfer = incoming;
-        if (transfer == null
-                || !transfer.open
-                || transfer.complete
-                || !transfer.from.equals(from)) {
+        if (transfer == null) {
             return;
         }
-        if (!chunk.continues(transfer.snapshot, transfer.window.received())) {
-            onMisplaced(transfer, chunk);
-            return;
-        }
-        transfer.hasGap = false;
-        transfer.window.onChunk(chunk.bytes().size(), lanes.nanoTime());
-        timer.onProgress(lanes.nanoTime());
-        unwrittenBytes.addAndGet(chunk.bytes().size());
-        lanes.background(() -> write(transfer, chunk));
-        proceed(transfer);
-    }
-
-    /** A copy of an earlier chunk postpones the retry, since the next chunk waits behind it. */
-    private void onMisplaced(Incoming transfer, HostMessages.Chunk chunk) {
-        if (chunk.position() != transfer.snapshot.position()) {
-            return;
-        }
-        if (chunk.offset() > transfer.window.received()) {
-            transfer.hasGap = true;
-        } else {
-            timer.onProgress(lanes.nanoTime());
-        }
-    }
-
-    private void proceed(Incoming transfer) {
-        if (transfer.window.received() == transfer.snapshot.size()) {
-            transfer.complete = true;
-            timer.onCompleted();
-            lanes.background(() -> publish(transfer));
-        } else {
-            fetch(transfer);
-        }
-    }
-
-    private void fetch(Incoming transfer) {
-        // While the disk is behind, onTick tries again.
-        boolean isDiskBehind = unwrittenBytes.get() > UNWRITTEN_BYTES_MAX;
-        transfer.paused = isDiskBehind && transfer.window.isEmpty();
-        if (!isDiskBehind && transfer.window.hasRoom()) {
-            timer.onRequestSent(lanes.nanoTime());
-        }
-        while (!isDiskBehind && transfer.window.hasRoom()) {
-            request(
-                    transfer,
-                    transfer.window.request(SnapshotSender.WINDOW_BYTES, lanes.nanoTime()));
-        }
-    }
-
-    private void retryIfLate(Incoming transfer) {
-        if (timer.isRetryDue(lanes.nanoTime() - host.roundTripNanos())) {
-            transfer.hasGap = false;
-            transfer.window.onLoss();
-            fetch(transfer);
-        }
-    }
-
-    private void request(Incoming transfer, long offset) {
-        transfer.reportedNanos = lanes.nanoTime();
-        HostMessages.Fetch fetch = new HostMessages.Fetch(transfer.snapshot.position(), offset);
-        outbox.send(Channel.BULK, transfer.from, HostMessages.FETCH, HostMessages.fetch(fetch));
-    }
-
-    private void write(Incoming transfer, HostMessages.Chunk chunk) {
-        unwrittenBytes.addAndGet(-chunk.bytes().size());
-        Draft draft = Objects.requireNonNull(transfer.draft);
-        tryToStore(
-                transfer,
-                () -> {
-                    Invariant.check(
-                            draft.size() == chunk.offset(),
-                            "bytes from %d on are written to a snapshot that has %d",
-                            chunk.offset(),
-                            draft.size());
-                    chunk.bytes().writeTo(draft.out());
-                });
-    }
-
-    private void publish(Incoming transfer) {
-        Draft draft = Objects.requireNonNull(transfer.draft);
-        tryToStore(
-                transfer,
-                () -> {
-                    makeCurrent(draft, transfer.snapshot.position());
-                    lanes.apply(() -> install(transfer));
-                });
-    }
-
-    /**
-     * Makes the received snapshot the stored one, or discards it if a newer snapshot is stored.
-     * Replacing the newer one would leave a gap, since the log may already be released up to it.
-     */
-    private void makeCurrent(Draft draft, long position) throws IOException {
-        try (draft) {
-            if (storedPosition() > position) {
-                draft.discard();
-            } else {
-                draft.publish();
+        try {
+            step.run(transfer.fetcher);
+            if (transfer.fetcher.poll(lanes.nanoTime()) && !transfer.isStored) {
+                transfer.isStored = true;
+                lanes.apply(() -> install(transfer));
             }
+        } catch (IOException e) {
+            abort(transfer, String.valueOf(e.getMessage()));
         }
-        long stored = storedPosition();
-        Invariant.check(
-                stored >= position,
-                "a snapshot at position %d was received, and the stored one is at %d",
-                position,
-                stored);
-    }
-
-    private long storedPosition() {
-        return store.current().map(SnapshotInfo::position).orElse(0L);
     }
 
     private void install(Incoming transfer) {
@@ -397,9 +277,6 @@ final class SnapshotReceiver {
     }
 
     private void abort(Incoming aborted, String why) {
-        if (incoming != aborted) {
-            return;
-        }
         LOG.warn(
                 "the transfer of the snapshot at position {} from node {} is aborted: {}",
                 aborted.snapshot.position(),
@@ -419,7 +296,7 @@ final class SnapshotReceiver {
     void cancel(NodeId from, long position) {
         Incoming transfer = incoming;
         if (transfer != null
-                && !transfer.complete
+                && !isInstalling()
                 && transfer.from.equals(from)
                 && transfer.snapshot.position() == position) {
             end(transfer);
@@ -428,40 +305,15 @@ final class SnapshotReceiver {
 
     private void end(Incoming ended) {
         incoming = null;
-        Draft draft = ended.draft;
-        if (draft != null) {
-            lanes.background(() -> SnapshotFetcher.closeDraft(draft));
-        }
-    }
-
-    void onTick() {
-        Incoming transfer = incoming;
-        if (transfer == null) {
-            return;
-        }
-        long now = lanes.nanoTime();
-        if (transfer.paused && !transfer.complete) {
-            timer.onProgress(now);
-            fetch(transfer);
-        }
-        if (awaitsDisk(transfer)) {
-            if (now - transfer.reportedNanos > TransferTimer.RETRY_NANOS) {
-                request(transfer, transfer.snapshot.size());
-            }
-        } else if (timer.isTimedOut(now)) {
-            timer.onTimedOut();
-            abort(transfer, "its sender does not respond");
-        } else if (transfer.hasGap) {
-            retryIfLate(transfer);
-        }
+        lanes.background(ended.fetcher::close);
     }
 
     /** Closes an incomplete transfer. Call it after the lanes are closed. */
     void close() {
         Incoming transfer = incoming;
         incoming = null;
-        if (transfer != null && transfer.draft != null) {
-            SnapshotFetcher.closeDraft(transfer.draft);
+        if (transfer != null) {
+            transfer.fetcher.close();
         }
     }
 }

@@ -6,13 +6,15 @@ import io.quorate.api.EngineContext;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
+import io.quorate.api.support.RateLimit;
 import io.quorate.runtime.Input;
-import io.quorate.runtime.Invariant;
 import io.quorate.runtime.host.link.HostMessages;
 import io.quorate.runtime.host.link.Outbox;
 import io.quorate.runtime.host.loop.Loop;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Attempt;
+import io.quorate.runtime.transfer.ChunkRange;
+import io.quorate.runtime.transfer.ChunkReader;
 import io.quorate.runtime.transfer.TransferTimer;
 import java.io.IOException;
 import java.util.Map;
@@ -21,25 +23,20 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends snapshots to lagging peers, at most one to each peer at a time. A transfer holds its file,
- * so it can finish even if a newer snapshot replaces that one. Used on the loop lane; chunks are
- * read on the storage lane, where they do not wait for a snapshot that is being written.
+ * Sends snapshots to lagging peers, at most one to each peer at a time. It offers them, and tells
+ * the core how each transfer has ended. Used on the loop lane. A {@link ChunkReader} serves the
+ * bytes on the storage lane, where they do not wait for a snapshot that is being written.
  *
  * @param <M> the core's messages
  */
 final class SnapshotSender<M> {
 
-    /** The number of bytes sent in response to one request. */
-    static final int WINDOW_BYTES = 2 << 20;
-
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
-    private static final int CHUNK_BYTES_MAX = 256 << 10;
 
     /**
      * The timeout of a transfer once the peer has requested the last bytes of the snapshot. It is
@@ -53,32 +50,20 @@ final class SnapshotSender<M> {
      */
     private static final long RESTART_NANOS = 2 * TransferTimer.TIMEOUT_NANOS;
 
-    /** The snapshot in the form that the peer fetches, and its open file. */
-    private record Stream(SnapshotInfo info, SnapshotStore.Held file) {}
-
     private static final class Outgoing {
         private final SnapshotInfo snapshot;
         private final Bytes announcement;
         private final TransferTimer timer;
 
-        /**
-         * The opened snapshot to send; null while a checkpoint is still being exported as a stream.
-         */
-        private @Nullable Stream stream;
+        /** Null while a checkpoint is still being exported as a stream. */
+        private @Nullable ChunkReader reader;
 
         /**
-         * Whether the peer's last request asked for bytes, and did not just report that it is
-         * installing.
+         * Whether the peer has requested bytes, and has not reported since that it has them all.
          */
         private boolean fetching;
 
-        private boolean lastWindowRequested;
-
-        /**
-         * The offset of the requested window of snapshot bytes whose read is queued or running on
-         * the storage lane; -1 if there is none.
-         */
-        private final AtomicLong queuedOffset = new AtomicLong(-1);
+        private boolean isEndRequested;
 
         Outgoing(SnapshotInfo snapshot, Bytes announcement, long nowNanos) {
             this.snapshot = snapshot;
@@ -87,7 +72,7 @@ final class SnapshotSender<M> {
         }
 
         boolean isTimedOut(long nowNanos, boolean mayBeOldPeer) {
-            return (lastWindowRequested && mayBeOldPeer)
+            return (isEndRequested && mayBeOldPeer)
                     ? timer.silentNanos(nowNanos) > INSTALL_NANOS
                     : timer.isTimedOut(nowNanos);
         }
@@ -97,6 +82,7 @@ final class SnapshotSender<M> {
     private final Lanes lanes;
     private final Outbox<M> outbox;
     private final int chunkBytes;
+    private final RateLimit rate;
     private final Loop<M> loop;
     private final Permits.Holder permit;
     private final boolean mayHaveOldPeers;
@@ -105,8 +91,8 @@ final class SnapshotSender<M> {
     /** When each peer was last sent an offer. An entry is removed when the next offer is due. */
     private final Map<NodeId, Long> offeredNanos = new TreeMap<>();
 
-    /** The files that are open, including those whose closing is queued. */
-    private final Queue<SnapshotStore.Held> files = new ConcurrentLinkedQueue<>();
+    /** The readers that are open, including those whose closing is queued. */
+    private final Queue<ChunkReader> readers = new ConcurrentLinkedQueue<>();
 
     /**
      * When a new snapshot last cancelled an export; cleared once {@link #RESTART_NANOS} have
@@ -128,8 +114,8 @@ final class SnapshotSender<M> {
         this.lanes = lanes;
         this.outbox = outbox;
         this.chunkBytes =
-                Math.min(CHUNK_BYTES_MAX, payloadBytesMax - HostMessages.CHUNK_OVERHEAD_BYTES);
-        Invariant.check(chunkBytes > 0, "no chunk fits a payload of %d bytes", payloadBytesMax);
+                Math.min(ChunkRange.BYTES_MAX, payloadBytesMax - HostMessages.CHUNK_OVERHEAD_BYTES);
+        this.rate = context.transport().transfers().sent();
         this.loop = loop;
     }
 
@@ -150,20 +136,20 @@ final class SnapshotSender<M> {
      * snapshot is not flooded with offers.
      */
     private void offerIfDue(NodeId to, Outgoing outgoing) {
-
-        if (outgoing.stream == null && isCurrent(outgoing.snapshot) && permit.tryAcquire()) {
-            outgoing.stream = open(outgoing.snapshot);
+        if (outgoing.reader == null && isCurrent(outgoing.snapshot) && permit.tryAcquire()) {
+            outgoing.reader = open(to, outgoing);
             if (store.isExporting()) {
                 outgoing.timer.onProgress(lanes.nanoTime());
             }
         }
-        if (outgoing.stream != null && offeredNanos.putIfAbsent(to, lanes.nanoTime()) == null) {
+        if (outgoing.reader != null && offeredNanos.putIfAbsent(to, lanes.nanoTime()) == null) {
             outbox.send(
                     Channel.BULK,
                     to,
                     HostMessages.OFFER,
                     HostMessages.offer(
-                            new HostMessages.Offer(outgoing.stream.info(), outgoing.announcement)));
+                            new HostMessages.Offer(
+                                    outgoing.reader.snapshot(), outgoing.announcement)));
         }
     }
 
@@ -171,17 +157,43 @@ final class SnapshotSender<M> {
      * Opens the snapshot for a transfer. Returns null if it is a checkpoint that has not been
      * exported as a stream yet, or if it has just been replaced.
      */
-    private @Nullable Stream open(SnapshotInfo snapshot) {
+    private @Nullable ChunkReader open(NodeId to, Outgoing outgoing) {
         SnapshotInfo info = store.transferable().orElse(null);
-        if (info == null || info.position() != snapshot.position()) {
+        if (info == null || info.position() != outgoing.snapshot.position()) {
             return null;
         }
+        ChunkReader.Lane lane =
+                (delayNanos, task) ->
+                        onStorage(
+                                delayNanos,
+                                () ->
+                                        Attempt.run(
+                                                task::run,
+                                                failure -> onFailure(to, outgoing, failure)));
         try {
-            SnapshotStore.Held file = store.hold(info);
-            files.add(file);
-            return new Stream(info, file);
+            ChunkReader reader =
+                    new ChunkReader(
+                            to,
+                            store,
+                            info,
+                            new ChunkReader.Setup(
+                                    chunkBytes,
+                                    HostMessages.PLAIN_FETCH_BYTES,
+                                    rate,
+                                    lanes::nanoTime,
+                                    lane));
+            readers.add(reader);
+            return reader;
         } catch (IOException replaced) {
             return null;
+        }
+    }
+
+    private void onStorage(long delayNanos, Runnable task) {
+        if (delayNanos == 0) {
+            lanes.storage(task);
+        } else {
+            lanes.loopAfter(delayNanos, () -> lanes.storage(task));
         }
     }
 
@@ -205,7 +217,7 @@ final class SnapshotSender<M> {
     boolean isSending() {
         return !transfers.isEmpty()
                 && transfers.values().stream()
-                        .anyMatch(outgoing -> outgoing.fetching || !outgoing.lastWindowRequested);
+                        .anyMatch(outgoing -> outgoing.fetching || !outgoing.isEndRequested);
     }
 
     boolean isIdle() {
@@ -234,7 +246,7 @@ final class SnapshotSender<M> {
     }
 
     private boolean isAwaitingExport() {
-        return transfers.values().stream().anyMatch(outgoing -> outgoing.stream == null);
+        return transfers.values().stream().anyMatch(outgoing -> outgoing.reader == null);
     }
 
     void onFetch(NodeId from, HostMessages.Fetch fetch) {
@@ -243,60 +255,51 @@ final class SnapshotSender<M> {
             withdraw(from, fetch.position());
             return;
         }
-        Stream stream = outgoing.stream;
-        long offset = fetch.offset();
-        if (stream == null
+        ChunkReader reader = outgoing.reader;
+        ChunkRange range = ChunkRange.decode(fetch.offset());
+        if (reader == null
                 || !outbox.maySendTo(from)
-                || offset < 0
-                || offset > stream.info().size()) {
+                || range.offset() < 0
+                || range.offset() > reader.snapshot().size()) {
             return;
         }
         outgoing.timer.onProgress(lanes.nanoTime());
-        outgoing.fetching = offset < stream.info().size();
-        if (outgoing.fetching) {
-            outgoing.lastWindowRequested = offset + WINDOW_BYTES >= stream.info().size();
-            if (outgoing.queuedOffset.getAndSet(offset) != offset) {
-                lanes.storage(() -> serve(from, outgoing, stream, offset));
-            }
+        boolean wantsBytes = range.offset() < reader.snapshot().size();
+        if (wantsBytes) {
+            outgoing.isEndRequested = reader.endOf(range) == reader.snapshot().size();
+        }
+        outgoing.fetching = wantsBytes || (outgoing.fetching && !outgoing.isEndRequested);
+        if (wantsBytes || range.isSized()) {
+            reader.onRequest(
+                    range,
+                    (offset, bytes) -> {
+                        if (wantsBytes && bytes.isEmpty()) {
+                            giveUp(from, outgoing);
+                        } else {
+                            outbox.sendChunk(
+                                    from,
+                                    HostMessages.chunk(
+                                            new HostMessages.Chunk(
+                                                    fetch.position(), offset, bytes)));
+                        }
+                    });
         }
     }
 
-    private void serve(NodeId to, Outgoing outgoing, Stream stream, long offset) {
-        Attempt.run(
-                () -> sendWindow(to, stream, offset),
-                failure -> loop.onLoop(() -> onUnreadable(to, outgoing, failure)));
-        outgoing.queuedOffset.compareAndSet(offset, -1);
+    private void onFailure(NodeId to, Outgoing outgoing, Throwable failure) {
+        LOG.warn("the snapshot for node {} cannot be sent", to, failure);
+        giveUp(to, outgoing);
     }
 
-    private void sendWindow(NodeId to, Stream stream, long from) throws IOException {
-        long end = Math.min(stream.info().size(), from + WINDOW_BYTES);
-        long offset = from;
-        while (offset < end) {
-            int size = (int) Math.min(chunkBytes, end - offset);
-            Bytes bytes = stream.file().read(offset, size);
-            Invariant.check(
-                    !bytes.isEmpty() && bytes.size() <= size,
-                    "the store returned %d bytes of a snapshot, but %d were requested",
-                    bytes.size(),
-                    size);
-            HostMessages.Chunk chunk =
-                    new HostMessages.Chunk(stream.info().position(), offset, bytes);
-            outbox.sendChunk(to, HostMessages.chunk(chunk));
-            offset += bytes.size();
-        }
-    }
-
-    private void onUnreadable(NodeId to, Outgoing outgoing, Throwable failure) {
-        if (transfers.get(to) == outgoing) {
-            long position = outgoing.snapshot.position();
-            LOG.warn(
-                    "the snapshot at position {} cannot be read for node {}: {}",
-                    position,
-                    to,
-                    failure.getMessage());
-            withdraw(to, position);
-            onEnd(to, position, false);
-        }
+    /** Ends a transfer whose snapshot cannot be read. Called on any lane. */
+    private void giveUp(NodeId to, Outgoing outgoing) {
+        loop.onLoop(
+                () -> {
+                    if (transfers.get(to) == outgoing) {
+                        withdraw(to, outgoing.snapshot.position());
+                        onEnd(to, outgoing.snapshot.position(), false);
+                    }
+                });
     }
 
     /** Notifies a peer that its transfer has ended, so that it does not wait for its timeout. */
@@ -314,11 +317,9 @@ final class SnapshotSender<M> {
         if (complete) {
             offeredNanos.remove(from);
         }
-        Stream stream = outgoing.stream;
-        if (stream != null) {
-            // Closing the file deletes it if a newer snapshot has replaced it, and deleting a large
-            // file is slow.
-            lanes.background(() -> close(stream.file()));
+        ChunkReader reader = outgoing.reader;
+        if (reader != null) {
+            lanes.background(() -> close(reader));
         }
         loop.step(new Input.SnapshotSent<>(from, outgoing.snapshot, complete));
     }
@@ -332,7 +333,7 @@ final class SnapshotSender<M> {
         Map<NodeId, Outgoing> over = new TreeMap<>();
         transfers.forEach(
                 (to, outgoing) -> {
-                    boolean isReplaced = outgoing.stream == null && !isCurrent(outgoing.snapshot);
+                    boolean isReplaced = outgoing.reader == null && !isCurrent(outgoing.snapshot);
                     // A peer that has been silent for the whole timeout does not count as fetching:
                     // a fetching peer would have repeated its request long before.
                     outgoing.fetching &= !outgoing.timer.isTimedOut(now);
@@ -345,17 +346,13 @@ final class SnapshotSender<M> {
         over.forEach((to, outgoing) -> onEnd(to, outgoing.snapshot.position(), false));
     }
 
-    private void close(SnapshotStore.Held file) {
-        files.remove(file);
-        try {
-            file.close();
-        } catch (IOException e) {
-            LOG.warn("a snapshot that was sent stays until the next start: {}", e.getMessage());
-        }
+    private void close(ChunkReader reader) {
+        readers.remove(reader);
+        reader.close();
     }
 
     /** Closes all files. Call it after the lanes are closed. */
     void close() {
-        files.forEach(this::close);
+        readers.forEach(this::close);
     }
 }

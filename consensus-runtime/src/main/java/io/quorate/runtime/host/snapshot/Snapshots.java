@@ -114,7 +114,14 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
                 new SnapshotTurns(
                         context.self(), () -> core.status().membership(), lanes, outbox, loop);
         this.retry = new SnapshotRetry(lanes, loop, () -> wanted = true);
-        this.receiver = new SnapshotReceiver(context.stateMachine(), store, lanes, outbox, this);
+        this.receiver =
+                new SnapshotReceiver(
+                        context.stateMachine(),
+                        store,
+                        lanes,
+                        outbox,
+                        context.transport().transfers(),
+                        this);
     }
 
     /** The position of the current snapshot, 0 if there is none. */
@@ -232,7 +239,7 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
     public void onTick(long nowNanos) {
         schedule.onTick(nowNanos);
         sender.onTick();
-        receiver.onTick();
+        receiver.poll();
     }
 
     /**

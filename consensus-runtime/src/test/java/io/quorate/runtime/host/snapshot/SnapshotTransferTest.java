@@ -11,12 +11,14 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore.Draft;
+import io.quorate.api.TransportLimits;
+import io.quorate.api.support.TransferBudget;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.host.Refusals;
 import io.quorate.runtime.host.Rig;
 import io.quorate.runtime.host.link.HostMessages;
+import io.quorate.runtime.transfer.ChunkRange;
 import io.quorate.runtime.transfer.TransferTimer;
-import io.quorate.runtime.transfer.TransferWindow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -274,8 +276,8 @@ class SnapshotTransferTest {
 
     @Test
     void aReceiverFetchesNoMoreWhileMuchWaitsForItsDisk() {
-        long bound = SnapshotReceiver.UNWRITTEN_BYTES_MAX + SnapshotSender.WINDOW_BYTES;
-        try (Rig sender = withSnapshot((int) (bound + TransferWindow.AHEAD_BYTES_MAX) + LARGE);
+        long bound = TransferBudget.of(0, TransportLimits.DEFAULT.queueBytesMax()).windowBytesMax();
+        try (Rig sender = withSnapshot((int) bound + LARGE);
                 Rig receiver = Rig.started(Rig.TWO)) {
             beginTransfer(sender, receiver);
             long arrived = 0;
@@ -287,7 +289,7 @@ class SnapshotTransferTest {
                 }
                 deliver(take(receiver), sender);
             }
-            assertThat(arrived).isBetween(bound, bound + TransferWindow.AHEAD_BYTES_MAX);
+            assertThat(arrived).isBetween(bound, bound + ChunkRange.BYTES_MAX);
 
             receiver.lanes.pass(600_000_000L);
             exchange(sender, receiver, envelope -> true);
@@ -374,9 +376,38 @@ class SnapshotTransferTest {
         }
     }
 
+    /** To such a sender, a sized range lies beyond the end of the snapshot. */
+    @Test
+    void aSnapshotArrivesOnceFromASenderThatIgnoresSizedRanges() {
+        try (Rig sender = withSnapshot();
+                Rig receiver = Rig.started(Rig.TWO)) {
+            acceptOffers(receiver);
+            offer(sender);
+            long[] bytes = {0};
+            Predicate<Envelope> isUnderstood =
+                    envelope -> {
+                        if (envelope.kind() == HostMessages.CHUNK) {
+                            bytes[0] += HostMessages.readChunk(envelope.payload()).bytes().size();
+                        }
+                        return envelope.kind() != HostMessages.FETCH
+                                || !ChunkRange.decode(
+                                                HostMessages.readFetch(envelope.payload()).offset())
+                                        .isSized();
+                    };
+            for (int i = 0; i < 20; i++) {
+                exchange(sender, receiver, isUnderstood);
+                sender.lanes.pass(SECOND / 10);
+                receiver.lanes.pass(SECOND / 10);
+            }
+
+            assertInstalled(sender, receiver);
+            assertThat(bytes[0]).isEqualTo(sender.snapshots.current().orElseThrow().size());
+        }
+    }
+
     @Test
     void lostChunksAreRequestedAgain() {
-        try (Rig sender = withSnapshot();
+        try (Rig sender = withSnapshot(100_000);
                 Rig receiver = Rig.started(Rig.TWO)) {
             acceptOffers(receiver);
             offer(sender);

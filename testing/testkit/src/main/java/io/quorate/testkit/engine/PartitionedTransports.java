@@ -10,6 +10,7 @@ import io.quorate.api.Setting;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportProvider;
+import io.quorate.api.support.TransferBudget;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -101,6 +102,11 @@ final class PartitionedTransports implements TransportProvider {
         @Override
         public int payloadBytesMax() {
             return transport.payloadBytesMax();
+        }
+
+        @Override
+        public TransferBudget transfers() {
+            return transport.transfers();
         }
 
         @Override

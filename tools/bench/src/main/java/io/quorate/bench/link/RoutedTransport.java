@@ -9,6 +9,7 @@ import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportProvider;
+import io.quorate.api.support.TransferBudget;
 import java.util.List;
 
 /**
@@ -87,6 +88,11 @@ public final class RoutedTransport implements Transport {
     @Override
     public int payloadBytesMax() {
         return real.payloadBytesMax();
+    }
+
+    @Override
+    public TransferBudget transfers() {
+        return real.transfers();
     }
 
     @Override
