@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /** Opens or creates all files of a storage. */
 final class WalFiles {
@@ -154,10 +155,19 @@ final class WalFiles {
                 || FileSnapshotStore.isSnapshotName(name);
     }
 
-    /** Removes all files of a closed storage. */
+    /**
+     * Removes all files of a closed storage. A crash leaves it whole, or without its manifest and
+     * the means to repair that. So it never opens with a part of its records.
+     */
     static void destroy(Disk disk) throws IOException {
+        remove(disk, RedundantFiles::isName);
+        remove(disk, Manifest.NAME::equals);
+        remove(disk, name -> isOurs(name) || name.equals(Ballast.NAME));
+    }
+
+    private static void remove(Disk disk, Predicate<String> which) throws IOException {
         for (String name : disk.list()) {
-            if (isOurs(name) || name.equals(Ballast.NAME)) {
+            if (which.test(name)) {
                 disk.remove(name);
             }
         }

@@ -154,6 +154,15 @@ public final class WalStorage implements Storage {
         }
     }
 
+    /**
+     * Removes all files of a closed storage. Internal.
+     *
+     * @hidden
+     */
+    public static void destroy(Disk disk) throws IOException {
+        WalFiles.destroy(disk);
+    }
+
     @Override
     public UUID incarnation() {
         return incarnation;
