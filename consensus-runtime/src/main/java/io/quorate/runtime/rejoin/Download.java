@@ -111,6 +111,11 @@ final class Download implements AutoCloseable {
         }
     }
 
+    /** Whether all bytes have arrived. After a failure, they were not the snapshot's. */
+    boolean isComplete() {
+        return fetcher.isComplete();
+    }
+
     /** Keeps the bytes that have arrived, for a later download of the same snapshot. */
     @Override
     public void close() {

@@ -7,6 +7,7 @@ import io.quorate.api.EngineContext;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
+import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Transport;
 import io.quorate.api.support.OpenParts;
@@ -131,24 +132,27 @@ public final class JoinPointSource implements AutoCloseable {
                 .orElseThrow(() -> invalid("it has given node " + node + " no such snapshot"));
     }
 
-    /** Offers nothing while a checkpoint is being exported. */
+    /**
+     * Offers nothing while a checkpoint is being exported. An offered snapshot is held, or a busy
+     * leader would replace it before each download had begun or resumed.
+     */
     private Bytes offer(NodeId node, Chunk request) {
-        SnapshotStore store = engine.snapshots(givenTo(node, request).generation());
-        if (store.isDamaged()
-                || store.current()
-                        .filter(info -> info.position() == request.position())
-                        .isEmpty()) {
+        Generation generation = givenTo(node, request).generation();
+        SnapshotStore store = engine.snapshots(generation);
+        watchIdle();
+        Optional<SnapshotInfo> held =
+                snapshots.holdFor(node, generation.number(), store, request.position());
+        boolean isCurrent =
+                store.current().filter(info -> info.position() == request.position()).isPresent();
+        if (isCurrent ? store.isDamaged() : held.isEmpty()) {
             throw invalid("it no longer has that snapshot");
         }
-        return Fields.write(
-                out -> Fields.snapshot(out, SnapshotSource.offer(store, request.position())));
+        return Fields.write(out -> Fields.snapshot(out, held));
     }
 
     private CompletionStage<Bytes> read(NodeId node, Chunk request) {
         Generation generation = givenTo(node, request).generation();
-        if (snapshots.isIdle()) {
-            lanes.loopAfter(IDLE_CHECK_NANOS, this::closeIdle);
-        }
+        watchIdle();
         CompletableFuture<Bytes> chunk = new CompletableFuture<>();
         snapshots.serve(
                 node,
@@ -157,6 +161,12 @@ public final class JoinPointSource implements AutoCloseable {
                 request,
                 (offset, bytes) -> chunk.complete(bytes));
         return chunk;
+    }
+
+    private void watchIdle() {
+        if (snapshots.isIdle()) {
+            lanes.loopAfter(IDLE_CHECK_NANOS, this::closeIdle);
+        }
     }
 
     private void closeIdle() {

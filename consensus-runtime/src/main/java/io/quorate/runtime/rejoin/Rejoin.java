@@ -160,7 +160,8 @@ public final class Rejoin implements AutoCloseable {
         try {
             Storage storage = storageFor(point);
             SnapshotStore store = point.snapshotsIn(storage, 0);
-            return attempt.add(
+            Download download =
+                    attempt.add(
                             new Download(
                                     leader,
                                     offer.stream(),
@@ -168,11 +169,19 @@ public final class Rejoin implements AutoCloseable {
                                     timer,
                                     transport.transfers(),
                                     calls,
-                                    lanes))
-                    .start()
+                                    lanes));
+            return download.start()
+                    .whenComplete((published, failure) -> forgetIfComplete(download))
                     .thenApply(published -> finish(leader, point, storage));
         } catch (IOException e) {
             throw failed(e);
+        }
+    }
+
+    /** A state that has arrived damaged would do so again. */
+    private void forgetIfComplete(Download download) {
+        if (download.isComplete()) {
+            loss = new Loss(loss.history(), false, Optional.empty());
         }
     }
 

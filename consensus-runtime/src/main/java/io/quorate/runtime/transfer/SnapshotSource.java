@@ -66,6 +66,23 @@ public final class SnapshotSource {
     }
 
     /**
+     * Keeps the snapshot at this position for a peer's requests, as a request does, even if a newer
+     * one replaces it.
+     *
+     * @return its stream; empty if it is gone, or {@linkplain #offer not exported yet}
+     */
+    public Optional<SnapshotInfo> holdFor(
+            NodeId peer, int log, SnapshotStore store, long position) {
+        Transfer transfer = new Transfer(peer, log);
+        ChunkReader reader = readerOf(transfer, store, position, new ChunkRange(0, 0));
+        if (reader == null) {
+            return offer(store, position).filter(empty -> empty.position() == position);
+        }
+        uses.put(transfer, new Use(reader, setup.clock().getAsLong(), 0));
+        return Optional.of(reader.snapshot());
+    }
+
+    /**
      * Answers a peer's request, now or later.
      *
      * @param log identifies {@code store}, if the caller serves several stores whose snapshots can
@@ -80,12 +97,7 @@ public final class SnapshotSource {
         Transfer transfer = new Transfer(peer, log);
         ChunkRange range = ChunkRange.decode(request.offset());
         Use use = uses.get(transfer);
-        ChunkReader reader =
-                use != null
-                                && use.reader.snapshot().position() == request.position()
-                                && !use.reader.isClosed()
-                        ? use.reader
-                        : open(transfer, store, request.position(), range);
+        ChunkReader reader = readerOf(transfer, store, request.position(), range);
         if (reader == null || range.offset() < 0 || range.offset() > reader.snapshot().size()) {
             reply.send(request.offset(), Bytes.EMPTY);
             return;
@@ -98,6 +110,14 @@ public final class SnapshotSource {
                         setup.clock().getAsLong(),
                         isProbe ? use.end : reader.endOf(range)));
         reader.onRequest(range, reply);
+    }
+
+    private @Nullable ChunkReader readerOf(
+            Transfer transfer, SnapshotStore store, long position, ChunkRange range) {
+        Use use = uses.get(transfer);
+        return use != null && use.reader.snapshot().position() == position && !use.reader.isClosed()
+                ? use.reader
+                : open(transfer, store, position, range);
     }
 
     /** Returns null if the snapshot is not the current one, or has no byte in the range. */
