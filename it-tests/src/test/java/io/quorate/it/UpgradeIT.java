@@ -229,6 +229,50 @@ class UpgradeIT {
     }
 
     @ParameterizedTest
+    @CsvSource({"raft, grpc", "paxos, thrift"})
+    void aReleasedReplicaAndANewOneReplaceEachOther(String engine, String transport)
+            throws Exception {
+        String[] two = argumentsOfTwo(engine, transport);
+        ProcessBuilder released =
+                new ProcessBuilder(commandOf(Release.last(), NotesProcess.class, two))
+                        .redirectError(directory.resolve("old.log").toFile());
+        Process old = released.start();
+        try {
+            try (Replica lost = NotesProcess.start(2, new RecordedApplication.Notes(), two)) {
+                assertThat(submitAt(old, "old1")).isEqualTo("old1;");
+                join(lost.admin().demote(NodeId.of(2)));
+            }
+            DurableFiles.deleteTree(directory.resolve("node-2"));
+            assertThat(submitAt(old, "old2")).isEqualTo("old1;old2;");
+
+            try (Replica replica = NotesProcess.start(2, new RecordedApplication.Notes(), two)) {
+                join(replica.admin().promote(NodeId.of(2)));
+                join(replica.admin().demote(NodeId.of(1)));
+                await("node 2 to lead", () -> replica.engine().status().leading());
+                old.destroyForcibly().waitFor();
+                DurableFiles.deleteTree(directory.resolve("node-1"));
+
+                old = released.start();
+                join(replica.admin().promote(NodeId.of(1)));
+                assertThat(submitAt(old, "old3")).isEqualTo("old1;old2;old3;");
+                assertThat(join(replica.admin().digest()).isEqual()).isTrue();
+            }
+        } finally {
+            old.destroyForcibly().waitFor();
+        }
+    }
+
+    /** Submits a note at a {@link NotesProcess}, and returns the result. */
+    private static String submitAt(Process process, String note) throws IOException {
+        process.outputWriter(UTF_8).append(note + "\n").flush();
+        return process.inputReader(UTF_8)
+                .lines()
+                .filter(line -> line.startsWith("old"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
     @CsvSource({"raft", "paxos"})
     void aGroupThatHasStoppedAtACheckedExceptionStartsAgain(String engine) throws Exception {
         String[] arguments = argumentsOfTwo(engine, "thrift");

@@ -91,6 +91,19 @@ class PeerCallsTest {
     }
 
     @Test
+    void aCallThatIsSentOnceTimesOutWithoutBeingRepeated() {
+        isLost = envelope -> envelope.from().equals(ONE);
+        CompletableFuture<Bytes> answer = one.callOnce(TWO, "echo", Bytes.EMPTY, TIMEOUT);
+        lanes.runAll();
+
+        isLost = envelope -> false;
+        lanes.pass(TIMEOUT.toNanos());
+
+        assertThat(errorOf(answer)).isEqualTo(new ConsensusError.Timeout(TIMEOUT));
+        assertThat(handled).isEmpty();
+    }
+
+    @Test
     void aSlowHandlerRunsOnceWhileManyOtherRequestsPass() {
         List<CompletableFuture<Bytes>> running = new ArrayList<>();
         two.serve(
