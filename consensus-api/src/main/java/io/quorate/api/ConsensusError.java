@@ -161,7 +161,8 @@ public sealed interface ConsensusError {
 
     /**
      * A node has lost stored data, including its votes and promises: its directory was emptied, or
-     * replaced by an older copy. The replica stops, and never votes again under this ID.
+     * replaced by an older copy. The replica stops, and votes again only once it is {@linkplain
+     * GroupAdmin#replace replaced}.
      *
      * @param node the node that lost its data
      * @param peer the peer that detected the loss
@@ -174,7 +175,7 @@ public sealed interface ConsensusError {
             return String.format(
                     Locale.ROOT,
                     "node %s has lost what it had stored: node %s knows it by %s, and it has %s;"
-                            + " remove it from the members, and add it with an empty directory"
+                            + " replace it, or remove it from the members, and add it with an empty directory"
                             + " under a number that was never used",
                     node,
                     peer,

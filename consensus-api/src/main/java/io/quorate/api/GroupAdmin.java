@@ -56,10 +56,11 @@ public interface GroupAdmin {
 
     /**
      * Replaces a member that has lost its data, under the same ID and address. Its replica must be
-     * stopped. The member is demoted; start it then with an empty folder. It fetches a snapshot
-     * from the leader, and is {@linkplain #promote promoted}, also if it was a learner: one that is
-     * to stay a learner needs only the start. A {@link ReplicaNode} cannot be replaced in this way:
-     * call {@link ReplicaNode#replace} on a node with a new ID.
+     * stopped. The member is demoted; start it then. If its folder is empty, known to be an older
+     * copy, or damaged beyond repair, it deletes the files there, fetches a snapshot from the
+     * leader, and is {@linkplain #promote promoted}, also if it was a learner: one that is to stay
+     * a learner needs only the start. A {@link ReplicaNode} cannot be replaced in this way: call
+     * {@link ReplicaNode#replace} on a node with a new ID.
      */
     CompletionStage<Membership> replace(NodeId node);
 

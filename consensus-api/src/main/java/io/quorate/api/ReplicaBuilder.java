@@ -216,7 +216,7 @@ public final class ReplicaBuilder {
      *
      * <p>A replica without data waits up to 10 s for the peers that are up to say what they know of
      * it. If it is being {@linkplain GroupAdmin#replace replaced}, this method blocks until it has
-     * the leader's snapshot.
+     * the leader's snapshot, which takes the place of an outdated or damaged folder.
      *
      * @throws ConsensusException with {@link ConsensusError.Invalid} if a name, a setting or an
      *     address is wrong, before anything is opened; otherwise with the error of the part that

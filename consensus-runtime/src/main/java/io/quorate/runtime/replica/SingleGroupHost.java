@@ -214,7 +214,7 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
                                 new Concern(
                                         "other-history",
                                         "node " + status.node() + " has lost what it had stored",
-                                        "stop it, replace it, and then start it with an empty folder",
+                                        "stop it, replace it, and then start it again",
                                         "quorate cluster replace " + status.node()))
                 .toList();
     }
