@@ -1,6 +1,6 @@
 /**
- * The admin port and the cluster page of any group. An application opens them through its builder.
- * The module has no API of its own.
+ * The admin port, the client port and the cluster page of any group. An application opens them
+ * through its builder. The module has no API of its own.
  */
 module io.quorate.admin {
     requires transitive io.quorate.admin.protocol;
@@ -15,6 +15,7 @@ module io.quorate.admin {
     requires io.netty.handler;
     requires io.netty.transport;
     requires jdk.httpserver;
+    requires jdk.management;
     requires org.slf4j;
     requires static transitive org.jspecify;
 
@@ -29,5 +30,6 @@ module io.quorate.admin {
     opens io.quorate.admin.status;
 
     provides io.quorate.api.AdminPortProvider with
-            io.quorate.admin.port.GrpcAdminPortProvider;
+            io.quorate.admin.port.GrpcAdminPortProvider,
+            io.quorate.admin.port.GrpcClientPortProvider;
 }

@@ -3,12 +3,35 @@ package io.quorate.api;
 import java.nio.file.Path;
 
 /**
- * What the module {@code consensus-admin} adds: the port that {@link ReplicaBuilder#admin} opens.
- * Internal.
+ * What the module {@code consensus-admin} adds: the ports that {@link ReplicaBuilder#admin} and
+ * {@link ReplicaBuilder#clientPort} open, each by a provider of its own. Internal.
  *
  * @hidden
  */
 public interface AdminPortProvider extends Provider {
+
+    /** The name of the admin port's provider. */
+    String ADMIN = "admin";
+
+    /** The name of the client port's provider. */
+    String CLIENT = "client";
+
+    /**
+     * Finds a provider.
+     *
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if the module is missing
+     */
+    static AdminPortProvider named(String name) {
+        return Providers.services(AdminPortProvider.class)
+                .filter(provider -> provider.name().equals(name))
+                .findFirst()
+                .orElseThrow(
+                        new ConsensusError.Invalid(
+                                        "the "
+                                                + name
+                                                + " port needs the module io.quorate:consensus-admin; add it to the class path")
+                                ::asException);
+    }
 
     /**
      * Starts to listen. Until the port is given something to serve, it answers that the node is
@@ -32,7 +55,8 @@ public interface AdminPortProvider extends Provider {
             Settings settings,
             String transport,
             String storage,
-            Path folder) {}
+            Path folder,
+            int commandBytesMax) {}
 
     /**
      * An open port. Internal.

@@ -41,7 +41,7 @@ public final class ReplicaBuilder {
     private TransportLimits transportLimits = TransportLimits.DEFAULT;
     private SubmitLimits submitLimits = SubmitLimits.DEFAULT;
     private Duration digestInterval = DigestInterval.MIN;
-    private Optional<AdminChoice> admin = Optional.empty();
+    private final PortChoices ports = new PortChoices();
     private Optional<Map<String, String>> backups = Optional.empty();
 
     ReplicaBuilder(NodeId self, List<Member> members, Path folder, StateMachine stateMachine) {
@@ -188,7 +188,26 @@ public final class ReplicaBuilder {
      *     them
      */
     public ReplicaBuilder admin(String address, Map<String, String> settings) {
-        admin = Optional.of(new AdminChoice(address, settings));
+        ports.choose(AdminPortProvider.ADMIN, address, settings);
+        return this;
+    }
+
+    /** As {@link #clientPort(String, Map)}, with the default settings: for this machine only. */
+    public ReplicaBuilder clientPort(String address) {
+        return clientPort(address, Map.of());
+    }
+
+    /**
+     * Opens a port at which other processes submit commands, run {@linkplain NamedQuery queries}
+     * and follow the feed, until the replica closes. Without this call there is none. It needs the
+     * module {@code consensus-admin}, and a typed state machine or a {@link CommandCheck}.
+     *
+     * @param address where it listens, such as {@code 127.0.0.1:7300}
+     * @param settings its TLS files, users and limits, as the manual's guide to the client port
+     *     lists them
+     */
+    public ReplicaBuilder clientPort(String address, Map<String, String> settings) {
+        ports.choose(AdminPortProvider.CLIENT, address, settings);
         return this;
     }
 
@@ -255,16 +274,11 @@ public final class ReplicaBuilder {
         return OpenParts.open(parts -> open(plan, parts));
     }
 
-    /**
-     * The admin port opens first, so that a mistake in it touches no data. It also closes first.
-     */
+    /** The ports open first, so that a mistake in them touches no data. They also close first. */
     private Replica open(ReplicaRuntime.ReplicaPlan plan, OpenParts parts) {
         Optional<AdminPortProvider.Port> port =
-                admin.map(
-                        choice ->
-                                parts.add(
-                                        choice.open(
-                                                self, plan.transport(), plan.storage(), folder)));
+                ports.open(self, plan.transport(), plan.storage(), folder, engineLimits)
+                        .map(parts::add);
         Replica replica = new Replica(parts.add(start(plan)), stateMachine, parts);
         port.ifPresent(opened -> parts.add(opened).serve(replica));
         return replica;

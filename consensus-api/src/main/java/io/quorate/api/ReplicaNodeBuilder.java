@@ -46,7 +46,7 @@ public final class ReplicaNodeBuilder {
     private TransportLimits transportLimits = TRANSPORT_LIMITS;
     private SubmitLimits submitLimits = SubmitLimits.DEFAULT;
     private Duration digestInterval = DigestInterval.MIN;
-    private Optional<AdminChoice> admin = Optional.empty();
+    private final PortChoices ports = new PortChoices();
     private Optional<Map<String, String>> backups = Optional.empty();
     private NodeLimits nodeLimits = NodeLimits.DEFAULT;
     private boolean balancesLeaders = true;
@@ -168,7 +168,18 @@ public final class ReplicaNodeBuilder {
 
     /** As {@link ReplicaBuilder#admin(String, Map)}. The one port serves all open groups. */
     public ReplicaNodeBuilder admin(String address, Map<String, String> settings) {
-        admin = Optional.of(new AdminChoice(address, settings));
+        ports.choose(AdminPortProvider.ADMIN, address, settings);
+        return this;
+    }
+
+    /** As {@link #clientPort(String, Map)}, with the default settings: for this machine only. */
+    public ReplicaNodeBuilder clientPort(String address) {
+        return clientPort(address, Map.of());
+    }
+
+    /** As {@link ReplicaBuilder#clientPort(String, Map)}. The one port serves all open groups. */
+    public ReplicaNodeBuilder clientPort(String address, Map<String, String> settings) {
+        ports.choose(AdminPortProvider.CLIENT, address, settings);
         return this;
     }
 
@@ -236,14 +247,13 @@ public final class ReplicaNodeBuilder {
         return OpenParts.open(
                 parts -> {
                     Optional<AdminPortProvider.Port> port =
-                            admin.map(
-                                    choice ->
-                                            parts.add(
-                                                    choice.open(
-                                                            self,
-                                                            transports.provider(),
-                                                            storages.provider(),
-                                                            folder)));
+                            ports.open(
+                                            self,
+                                            transports.provider(),
+                                            storages.provider(),
+                                            folder,
+                                            engineLimits)
+                                    .map(parts::add);
                     ReplicaNode node =
                             parts.add(
                                     new ReplicaNode(

@@ -45,25 +45,37 @@ public final class Guard {
      * @param what the name of the action
      */
     public Optional<CallFailure> refusal(Caller caller, Role needed, String what) {
-        if (users.isEmpty()) {
+        try {
+            admit(caller, needed, what);
             return Optional.empty();
+        } catch (CallFailure refusal) {
+            return Optional.of(refusal);
+        }
+    }
+
+    /**
+     * The name of a caller who has a role; an empty text if the port has no users.
+     *
+     * @throws CallFailure with the {@link #refusal}
+     */
+    public String admit(Caller caller, Role needed, String what) {
+        if (users.isEmpty()) {
+            return "";
         }
         Users.Finding finding = users.get().get().find(caller, clock.get());
-        if (finding.user().isEmpty()) {
-            return Optional.of(new CallFailure(ErrorCode.UNAUTHENTICATED, finding.problem()));
+        User user =
+                finding.user()
+                        .orElseThrow(
+                                () ->
+                                        new CallFailure(
+                                                ErrorCode.UNAUTHENTICATED, finding.problem()));
+        if (!user.role().includes(needed)) {
+            throw new CallFailure(
+                    ErrorCode.PERMISSION_DENIED,
+                    "%s needs the role %s, and %s has %s"
+                            .formatted(what, needed.word(), user.name(), user.role().word()));
         }
-        User user = finding.user().get();
-        return user.role().includes(needed)
-                ? Optional.empty()
-                : Optional.of(
-                        new CallFailure(
-                                ErrorCode.PERMISSION_DENIED,
-                                "%s needs the role %s, and %s has %s"
-                                        .formatted(
-                                                what,
-                                                needed.word(),
-                                                user.name(),
-                                                user.role().word())));
+        return user.name();
     }
 
     /** The reason for refusing administration from the caller's address; empty if it is allowed. */

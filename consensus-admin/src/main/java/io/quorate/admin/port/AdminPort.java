@@ -12,44 +12,65 @@ import io.quorate.api.AdminPortProvider;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.support.OpenParts;
+import io.quorate.api.support.ThreadSet;
 import io.quorate.runtime.group.Group;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /** The open admin port of a replica or of a node with many groups, with its page. */
 final class AdminPort implements AdminPortProvider.Port {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AdminPort.class);
+    private static final int REQUEST_BYTES_MAX = 1 << 20;
+    private static final int CALLS_PER_CONNECTION_MAX = 64;
+    private static final int CALL_THREADS = 2;
 
     /** How long the page waits for the status of another member. */
     private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(2);
 
     private final AdminPortProvider.Plan plan;
-    private final PortSettings settings;
+    private final AdminSettings settings;
     private final OpenParts parts;
     private final PortCredentials credentials;
 
     /** Empty until the replica or the node has started. */
     private volatile Optional<ApplicationService> service = Optional.empty();
 
-    AdminPort(AdminPortProvider.Plan plan, PortSettings settings, OpenParts parts) {
-        this.plan = plan;
+    AdminPort(AdminSettings settings, OpenParts parts) {
+        this.plan = settings.port().plan();
         this.settings = settings;
         this.parts = parts;
-        this.credentials = parts.add(new PortCredentials(plan.self(), settings));
-        PortConnections connections = new PortConnections();
+        this.credentials = parts.add(new PortCredentials(settings.port(), settings.access()));
+        PortConnections connections = new PortConnections(PortConnections.CONNECTIONS_MAX, 0);
         PortMethods methods = new PortMethods(credentials.guard(), this::service, connections);
-        parts.add(new PortServer(settings, credentials.sslContext(), methods, connections));
-        LOG.info("node {} has opened its admin port at {}", plan.self(), settings.address());
-        if (settings.exposesTokens()) {
-            LOG.warn(
-                    "the admin port has users but no tls_certificate, so tokens can be read in transit");
-        }
+        Executor calls = startCallThreads();
+        parts.add(
+                new PortServer(
+                        settings.port(),
+                        credentials.sslContext(),
+                        connections,
+                        CALLS_PER_CONNECTION_MAX,
+                        (server, network) ->
+                                server.executor(calls)
+                                        .fallbackHandlerRegistry(methods)
+                                        .maxInboundMessageSize(REQUEST_BYTES_MAX)));
+    }
+
+    private Executor startCallThreads() {
+        ThreadSet threads = new ThreadSet();
+        ExecutorService calls =
+                Executors.newFixedThreadPool(CALL_THREADS, threads.factory("admin-calls"));
+        parts.add(
+                () -> {
+                    calls.shutdown();
+                    threads.awaitExit(PortServer.CLOSE_TIMEOUT);
+                });
+        return calls;
     }
 
     private ApplicationService service() {
@@ -96,7 +117,7 @@ final class AdminPort implements AdminPortProvider.Port {
                     credentials.sslContext().filter(tls -> settings.isPageSecure()),
                     credentials.guard(),
                     statuses,
-                    new ApplicationPort(plan.address(), settings.tls(), peers));
+                    new ApplicationPort(plan.address(), settings.port().tls(), peers));
         } catch (IOException e) {
             throw PortServer.cannotListen("the page", address, e);
         }

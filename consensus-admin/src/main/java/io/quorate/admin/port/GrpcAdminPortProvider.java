@@ -11,6 +11,7 @@ import io.quorate.api.library.LibraryCheck;
 import io.quorate.api.support.OpenParts;
 import io.quorate.kv.v1.StatusRequest;
 import java.util.List;
+import java.util.function.Function;
 
 /** Opens admin ports that speak gRPC, as the {@code quorate} command does. */
 public final class GrpcAdminPortProvider implements AdminPortProvider {
@@ -20,7 +21,7 @@ public final class GrpcAdminPortProvider implements AdminPortProvider {
 
     @Override
     public String name() {
-        return "admin";
+        return ADMIN;
     }
 
     @Override
@@ -30,24 +31,35 @@ public final class GrpcAdminPortProvider implements AdminPortProvider {
 
     @Override
     public List<Setting> settings() {
-        return PortSettings.ALL;
+        return AdminSettings.ALL;
     }
 
     @Override
     public Port open(Plan plan) {
-        LibraryCheck.ofShadedPart("the admin port", getClass())
+        return openChecked(
+                "the admin port",
+                parts -> {
+                    AdminSettings settings = new AdminSettings(plan);
+                    SettingProblem.refuse(settings.problems());
+                    return new AdminPort(settings, parts);
+                });
+    }
+
+    /** Opens a port, if the application's libraries can run it. */
+    static Port openChecked(String name, Function<OpenParts, Port> opening) {
+        LibraryCheck.ofShadedPart(name, GrpcAdminPortProvider.class)
                 .needs(Library.PROTOBUF, () -> StatusRequest.getDefaultInstance())
                 .needs(Library.GRPC, () -> StatusOr.class)
                 .needsWhatGrpcNeeds()
                 .enforce();
-        PortSettings settings = new PortSettings(plan);
-        SettingProblem.refuse(settings.problems());
+
         try {
-            return OpenParts.open(parts -> new AdminPort(plan, settings, parts));
+            return OpenParts.open(opening);
         } catch (LinkageError e) {
             throw new ConsensusException(
                     new ConsensusError.Invalid(
-                            "the admin port cannot run on the application's gRPC, Netty and Guava ("
+                            name
+                                    + " cannot run on the application's gRPC, Netty and Guava ("
                                     + e
                                     + "); upgrade them, or depend on io.quorate:quorate-shaded"),
                     e);

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One call at an admin port, before its request is read.
+ * One call at a port, before its request is read.
  *
  * @param headers the call's metadata
  */

@@ -1,5 +1,6 @@
 package io.quorate.admin.port;
 
+import io.quorate.admin.access.AdminAccess;
 import io.quorate.admin.access.CredentialConcerns;
 import io.quorate.admin.access.Guard;
 import io.quorate.admin.access.UsersFile;
@@ -23,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TLS files and the users of an admin port. The files are checked once a second. If a changed
- * file cannot be used, its previous content stays in use.
+ * The TLS files and the users of a port. The files are checked once a second. If a changed file
+ * cannot be used, its previous content stays in use.
  */
 final class PortCredentials implements AutoCloseable {
 
@@ -32,6 +33,7 @@ final class PortCredentials implements AutoCloseable {
     private static final long PERIOD_SECONDS = 1;
 
     private final NodeId self;
+    private final String name;
     private final Optional<UsersFile> users;
     private final Optional<Reloadable<TlsContent>> tls;
     private final Guard guard;
@@ -45,21 +47,19 @@ final class PortCredentials implements AutoCloseable {
      */
     // The task ends with the executor.
     @SuppressWarnings("FutureReturnValueIgnored")
-    PortCredentials(NodeId self, PortSettings settings) {
-        this.self = self;
+    PortCredentials(PortSettings settings, AdminAccess access) {
+        this.self = settings.plan().self();
+        this.name = settings.name();
         try {
             this.users = settings.users().map(UsersFile::open);
             this.tls = settings.tls().map(files -> files.load(content -> content));
         } catch (IllegalArgumentException e) {
             throw new ConsensusException(
-                    new ConsensusError.Invalid("the admin port cannot open: " + e.getMessage()), e);
+                    new ConsensusError.Invalid(name + " cannot open: " + e.getMessage()), e);
         }
         this.guard =
                 new Guard(
-                        users,
-                        settings.access(),
-                        "the setting admin = local of its admin port",
-                        Instant::now);
+                        users, access, "the setting admin = local of its admin port", Instant::now);
         if (users.isPresent() || tls.isPresent()) {
             timer.scheduleWithFixedDelay(
                     this::reload, PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
@@ -70,10 +70,11 @@ final class PortCredentials implements AutoCloseable {
         users.ifPresent(UsersFile::reload);
         Reloadable.Outcome outcome = tls.map(Reloadable::reload).orElse(null);
         if (outcome == Reloadable.Outcome.LOADED) {
-            LOG.info("node {} loaded new TLS files for its admin port", self);
+            LOG.info("node {} loaded new TLS files for {}", self, name);
         } else if (outcome == Reloadable.Outcome.REFUSED) {
             LOG.error(
-                    "the admin port keeps its TLS files, since {}",
+                    "{} keeps its TLS files, since {}",
+                    name,
                     tls.flatMap(Reloadable::problem).orElse(""));
         }
     }

@@ -48,13 +48,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The gRPC methods of an admin port, each behind the {@link Guard}. Those of {@code AdminService}
@@ -63,19 +60,15 @@ import org.slf4j.LoggerFactory;
  */
 final class PortMethods extends HandlerRegistry {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PortMethods.class);
-
     private static final String ADMIN = "quorate.admin.v1.AdminService/";
     private static final String STATUS = "quorate.kv.v1.KvService/";
 
     /** How long a request for a plain status waits for another member. */
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final long WARNING_NANOS = Duration.ofSeconds(1).toNanos();
-
     private final Guard guard;
     private final PortConnections connections;
-    private final AtomicLong warnedNanos = new AtomicLong(System.nanoTime() - WARNING_NANOS);
+    private final RefusalLog log = new RefusalLog();
     private final Supplier<ApplicationService> service;
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
 
@@ -226,7 +219,7 @@ final class PortMethods extends HandlerRegistry {
                             if (refusal.isPresent()) {
                                 return refuse(call, refusal.get());
                             }
-                            connections.onAllowed(call.getAttributes());
+                            connections.allow(call.getAttributes());
                             return handler.apply(begun).startCall(call, headers);
                         }));
     }
@@ -246,16 +239,9 @@ final class PortMethods extends HandlerRegistry {
                         .or(() -> guard.closedTo(call.caller())));
     }
 
-    /** Warns of one refusal a second at most, so that strangers cannot flood the log. */
     private Optional<CallFailure> logged(
             PortCall call, String name, Optional<CallFailure> refusal) {
-        long now = System.nanoTime();
-        long last = warnedNanos.get();
-        if (refusal.isPresent()
-                && now - last >= WARNING_NANOS
-                && warnedNanos.compareAndSet(last, now)) {
-            LOG.warn("refuses {} from {}: {}", name, call.caller(), refusal.get().getMessage());
-        }
+        refusal.ifPresent(why -> log.warn(name, call.caller(), why.getMessage()));
         return refusal;
     }
 

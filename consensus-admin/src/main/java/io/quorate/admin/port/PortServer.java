@@ -1,7 +1,6 @@
 package io.quorate.admin.port;
 
 import com.google.common.base.Throwables;
-import io.grpc.HandlerRegistry;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
@@ -15,6 +14,7 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.JdkSslContext;
 import io.quorate.admin.wire.TlsFiles;
+import io.quorate.api.AdminPortProvider;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.HostPort;
@@ -26,19 +26,20 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import javax.net.ssl.SSLContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The gRPC server of an admin port, with its TLS and its limits. */
+/** The gRPC server of a port, with its TLS and its limits. It has one event loop. */
 final class PortServer implements AutoCloseable {
 
-    private static final int REQUEST_BYTES_MAX = 1 << 20;
-    private static final int CALLS_PER_CONNECTION_MAX = 64;
-    private static final int CALL_THREADS = 2;
+    private static final Logger LOG = LoggerFactory.getLogger(PortServer.class);
 
-    /** A connection may cancel {@link #CALLS_PER_CONNECTION_MAX} calls a second, over this time. */
+    static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Over this time, a connection may cancel as many calls a second as it may have open. */
     private static final int CANCEL_WINDOW_SECONDS = 10;
 
     private static final long HANDSHAKE_SECONDS = 10;
@@ -50,67 +51,77 @@ final class PortServer implements AutoCloseable {
     /** How often a caller may send a keepalive ping; more frequent pings close its connection. */
     private static final long PING_SECONDS_MIN = 5;
 
-    private static final long CLOSE_SECONDS_MAX = 10;
-
     private final ThreadSet threads = new ThreadSet();
     private final EventLoopGroup network;
-    private final ExecutorService calls;
+
     private final PortConnections connections;
     private final Server server;
 
     /**
      * Starts to listen.
      *
+     * @param methods adds the methods, with their executor and their size limit; it gets the loop
      * @throws ConsensusException with {@link ConsensusError.Invalid} if it cannot
      */
     PortServer(
             PortSettings settings,
             Optional<SSLContext> tls,
-            HandlerRegistry methods,
-            PortConnections connections) {
+            PortConnections connections,
+            int callsPerConnectionMax,
+            BiConsumer<NettyServerBuilder, EventLoopGroup> methods) {
         this.connections = connections;
         HostPort address = settings.address();
         InetSocketAddress socket = new InetSocketAddress(address.host(), address.port());
         if (socket.isUnresolved()) {
             throw cannotListen(
-                    "the admin port",
+                    settings.name(),
                     address.toString(),
                     new UnknownHostException("the host is not known"));
         }
         ServerCredentials credentials =
                 tls.map(context -> credentials(context, settings))
                         .orElseGet(InsecureServerCredentials::create);
-        network = eventLoop();
-        calls = Executors.newFixedThreadPool(CALL_THREADS, threads.factory("admin-calls"));
-        server =
+        network = eventLoop(settings.kind());
+        NettyServerBuilder builder =
                 NettyServerBuilder.forAddress(socket, credentials)
                         .bossEventLoopGroup(network)
                         .workerEventLoopGroup(network)
                         .channelFactory(connections::newListener)
-                        .executor(calls)
-                        .fallbackHandlerRegistry(methods)
-                        .maxInboundMessageSize(REQUEST_BYTES_MAX)
-                        .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
+                        .maxConcurrentCallsPerConnection(callsPerConnectionMax)
                         .maxRstFramesPerWindow(
-                                CALLS_PER_CONNECTION_MAX * CANCEL_WINDOW_SECONDS,
+                                callsPerConnectionMax * CANCEL_WINDOW_SECONDS,
                                 CANCEL_WINDOW_SECONDS)
                         .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                         .maxConnectionIdle(IDLE_SECONDS, TimeUnit.SECONDS)
                         .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
-                        .permitKeepAliveTime(PING_SECONDS_MIN, TimeUnit.SECONDS)
-                        .build();
+                        .permitKeepAliveTime(PING_SECONDS_MIN, TimeUnit.SECONDS);
+        methods.accept(builder, network);
+        server = builder.build();
         try {
             server.start();
         } catch (IOException e) {
             close();
-            throw cannotListen("the admin port", address.toString(), e);
+            throw cannotListen(settings.name(), address.toString(), e);
+        }
+        LOG.info(
+                "node {} has opened its {} port at {}",
+                settings.plan().self(),
+                settings.kind(),
+                address);
+        if (settings.exposesTokens()) {
+            LOG.warn(
+                    "{} has users but no tls_certificate, so tokens can be read in transit",
+                    settings.name());
         }
     }
 
     // Netty 4.1, which an application may bring, lacks the replacement.
     @SuppressWarnings("deprecation")
-    private EventLoopGroup eventLoop() {
-        return new NioEventLoopGroup(1, threads.factory("admin-network"));
+    private EventLoopGroup eventLoop(String kind) {
+        return new NioEventLoopGroup(
+                1,
+                threads.factory(
+                        kind.equals(AdminPortProvider.ADMIN) ? "admin-network" : "client-network"));
     }
 
     static ConsensusException cannotListen(String what, String address, IOException failure) {
@@ -153,16 +164,16 @@ final class PortServer implements AutoCloseable {
         network.execute(connections::closeAll);
         server.shutdownNow();
         try {
-            server.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+            server.awaitTermination(CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     private void stopThreads() {
-        network.shutdownGracefully(0, CLOSE_SECONDS_MAX, TimeUnit.SECONDS)
-                .awaitUninterruptibly(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
-        calls.shutdown();
-        threads.awaitExit(Duration.ofSeconds(CLOSE_SECONDS_MAX));
+        network.shutdownGracefully(0, CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .awaitUninterruptibly(CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+
+        threads.awaitExit(CLOSE_TIMEOUT);
     }
 }

@@ -1,39 +1,35 @@
 package io.quorate.admin.port;
 
-import io.quorate.admin.access.AdminAccess;
 import io.quorate.admin.access.TokenText;
 import io.quorate.admin.wire.TlsFiles;
 import io.quorate.api.AdminPortProvider;
 import io.quorate.api.HostPort;
-import io.quorate.api.NodeId;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
-import io.quorate.api.Settings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The settings of an admin port. Their names and rules are those of the server's client port. */
-final class PortSettings {
+/**
+ * The address, the TLS files and the users of a port. The names and rules of their settings are
+ * those of the server's client port.
+ *
+ * @param kind {@code admin} or {@code client}
+ */
+record PortSettings(String kind, AdminPortProvider.Plan plan) {
 
-    private static final String TLS_CERTIFICATE = "tls_certificate";
+    static final String TLS_CERTIFICATE = "tls_certificate";
+    static final String USERS = "users";
+    static final String INSECURE = "insecure";
+
     private static final String TLS_KEY = "tls_key";
     private static final String TLS_TRUST = "tls_trust";
     private static final String TLS_CLIENTS = "tls_clients";
-    private static final String USERS = "users";
-    private static final String ADMIN = "admin";
-    private static final String INSECURE = "insecure";
-    private static final String HTTP_LISTEN = "http_listen";
-    private static final String HTTP_TLS = "http_tls";
-
     private static final String OPTIONAL = "optional";
-    private static final String AUTO = "auto";
 
-    /** What problems call the address, which is no setting. */
-    private static final String ADDRESS = "the admin port's address";
-
-    static final List<Setting> ALL =
+    /** All but {@link #INSECURE}, which each port describes itself. */
+    static final List<Setting> SHARED =
             List.of(
                     Setting.path(
                             TLS_CERTIFICATE,
@@ -55,78 +51,47 @@ final class PortSettings {
                     Setting.path(
                             USERS,
                             "",
-                            "The file with the users and their roles; it may change while the port is open. If empty, every caller is admitted."),
-                    Setting.choice(
-                            ADMIN,
-                            "From where the group may be administered: nowhere, this machine, or everywhere. auto is open with users, and local without.",
-                            AUTO,
-                            AdminAccess.CLOSED.word(),
-                            AdminAccess.LOCAL.word(),
-                            AdminAccess.OPEN.word()),
-                    Setting.bool(
-                            INSECURE,
-                            false,
-                            "Allows listening beyond this machine without TLS, and admin = open without users."),
-                    Setting.text(
-                            HTTP_LISTEN,
-                            "",
-                            "The address of the cluster page, as host:port; if empty, there is none."),
-                    Setting.bool(
-                            HTTP_TLS,
-                            false,
-                            "Serves the page over HTTPS, with the port's certificate."));
+                            "The file with the users and their roles; it may change while the port is open. If empty, every caller is admitted."));
 
-    private final NodeId self;
-    private final String address;
-    private final Settings values;
-
-    PortSettings(AdminPortProvider.Plan plan) {
-        this.self = plan.self();
-        this.address = plan.address();
-        this.values = plan.settings();
+    /** What messages call the port. */
+    String name() {
+        return "the " + kind + " port";
     }
 
     /** Contradictions, and access that is more open than it looks. */
     List<SettingProblem> problems() {
         List<SettingProblem> problems = new ArrayList<>();
-        listenProblem(ADDRESS, address, isGiven(TLS_CERTIFICATE), TLS_CERTIFICATE)
-                .ifPresent(problems::add);
-        pageAddress()
-                .flatMap(page -> listenProblem(HTTP_LISTEN, page, isPageSecure(), HTTP_TLS))
+        listenProblem(addressKey(), plan.address(), isGiven(TLS_CERTIFICATE), TLS_CERTIFICATE)
                 .ifPresent(problems::add);
         require(problems, TLS_CERTIFICATE, isGiven(TLS_CERTIFICATE), TLS_KEY);
         require(problems, TLS_KEY, isGiven(TLS_KEY), TLS_CERTIFICATE);
         require(problems, TLS_TRUST, isGiven(TLS_TRUST), TLS_CERTIFICATE);
         require(problems, TLS_CLIENTS, !needsCertificates(), TLS_TRUST);
-        require(problems, HTTP_TLS, isPageSecure(), TLS_CERTIFICATE);
-        require(problems, HTTP_TLS, isPageSecure(), HTTP_LISTEN);
-        if (TokenText.isToken(values.text(USERS))) {
+        if (TokenText.isToken(plan.settings().text(USERS))) {
             problems.add(new SettingProblem(USERS, "takes the name of a file, and not a token"));
-        }
-        if (access() == AdminAccess.OPEN && !isGiven(USERS) && !values.bool(INSECURE)) {
-            problems.add(
-                    new SettingProblem(
-                            ADMIN,
-                            "= open lets everybody who reaches the port change the group; take local, name users, or set insecure = true if that is meant"));
         }
         return problems;
     }
 
-    private void require(List<SettingProblem> problems, String key, boolean isSet, String needed) {
+    /** What problems call the address, which is no setting. */
+    String addressKey() {
+        return name() + "'s address";
+    }
+
+    void require(List<SettingProblem> problems, String key, boolean isSet, String needed) {
         if (isSet && !isGiven(needed)) {
-            problems.add(new SettingProblem(key, "of the admin port needs " + needed + " too"));
+            problems.add(new SettingProblem(key, "of " + name() + " needs " + needed + " too"));
         }
     }
 
-    private Optional<SettingProblem> listenProblem(
-            String key, String text, boolean hasTls, String tlsKey) {
+    Optional<SettingProblem> listenProblem(String key, String text, boolean hasTls, String tlsKey) {
         Optional<HostPort> found = HostPort.findLenient(text).filter(given -> given.port() > 0);
         if (found.isEmpty()) {
             return Optional.of(
                     new SettingProblem(
                             key, "must be host:port, such as 127.0.0.1:7200, not '" + text + "'"));
         }
-        if (hasTls || values.bool(INSECURE) || HostPort.isLoopback(found.get().host())) {
+        if (hasTls || isInsecure() || HostPort.isLoopback(found.get().host())) {
             return Optional.empty();
         }
         return Optional.of(
@@ -136,18 +101,22 @@ final class PortSettings {
                                 .formatted(text, tlsKey)));
     }
 
-    private boolean isGiven(String key) {
-        return !values.text(key).isEmpty();
+    boolean isGiven(String key) {
+        return !plan.settings().text(key).isEmpty();
+    }
+
+    boolean isInsecure() {
+        return plan.settings().bool(INSECURE);
     }
 
     private Optional<Path> file(String key) {
-        return Optional.of(values.text(key))
+        return Optional.of(plan.settings().text(key))
                 .filter(text -> !text.isEmpty())
-                .map(text -> Path.of(text.replace("{node}", self.toString())));
+                .map(text -> Path.of(text.replace("{node}", plan.self().toString())));
     }
 
     HostPort address() {
-        return HostPort.findLenient(address).orElseThrow();
+        return HostPort.findLenient(plan.address()).orElseThrow();
     }
 
     Optional<TlsFiles> tls() {
@@ -160,7 +129,12 @@ final class PortSettings {
 
     /** Whether callers must have certificates, if there are authorities to trust. */
     boolean needsCertificates() {
-        return !values.text(TLS_CLIENTS).equals(OPTIONAL);
+        return !plan.settings().text(TLS_CLIENTS).equals(OPTIONAL);
+    }
+
+    /** Whether a caller needs a user, or a trusted certificate. */
+    boolean authenticates() {
+        return isGiven(USERS) || (isGiven(TLS_TRUST) && needsCertificates());
     }
 
     Optional<Path> users() {
@@ -172,20 +146,5 @@ final class PortSettings {
         return isGiven(USERS)
                 && !isGiven(TLS_CERTIFICATE)
                 && !HostPort.isLoopback(address().host());
-    }
-
-    AdminAccess access() {
-        if (values.text(ADMIN).equals(AUTO)) {
-            return isGiven(USERS) ? AdminAccess.OPEN : AdminAccess.LOCAL;
-        }
-        return AdminAccess.of(values.text(ADMIN));
-    }
-
-    Optional<String> pageAddress() {
-        return Optional.of(values.text(HTTP_LISTEN)).filter(text -> !text.isEmpty());
-    }
-
-    boolean isPageSecure() {
-        return values.bool(HTTP_TLS);
     }
 }

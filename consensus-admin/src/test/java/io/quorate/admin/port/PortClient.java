@@ -3,6 +3,7 @@ package io.quorate.admin.port;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -20,7 +21,7 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Calls an admin port over gRPC, without any class of the key-value modules. */
+/** Calls a port over gRPC, without any class of the key-value modules. */
 final class PortClient implements AutoCloseable {
 
     static final String ADMIN = "quorate.admin.v1.AdminService/";
@@ -71,6 +72,21 @@ final class PortClient implements AutoCloseable {
                         .build(),
                 CallOptions.DEFAULT,
                 request);
+    }
+
+    /** Starts a call whose messages stay encoded. The listener must ask for each reply. */
+    ClientCall<byte[], byte[]> start(String method, ClientCall.Listener<byte[]> listener) {
+        ClientCall<byte[], byte[]> call =
+                channel.newCall(
+                        MethodDescriptor.newBuilder(GroupMethods.BYTES, GroupMethods.BYTES)
+                                .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+                                .setFullMethodName(method)
+                                .build(),
+                        CallOptions.DEFAULT);
+        Metadata copy = new Metadata();
+        copy.merge(headers);
+        call.start(listener, copy);
+        return call;
     }
 
     /** The error of a call with an empty request; its code is {@link #DONE} if there is none. */

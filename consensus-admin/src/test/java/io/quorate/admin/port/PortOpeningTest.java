@@ -145,10 +145,10 @@ class PortOpeningTest {
     /**
      * Only checks settings, so that nothing listens beyond this machine even if a check is lost.
      */
-    private PortSettings settings(String address, Map<String, String> given) {
+    private AdminSettings settings(String address, Map<String, String> given) {
         Settings values = Settings.of(new GrpcAdminPortProvider(), given);
-        return new PortSettings(
-                new AdminPortProvider.Plan(NodeId.of(1), address, values, "", "", folder));
+        return new AdminSettings(
+                new AdminPortProvider.Plan(NodeId.of(1), address, values, "", "", folder, 1));
     }
 
     @Test

@@ -31,6 +31,7 @@ record QuorateProperties(
         @Nullable Change transportChange,
         @DefaultValue Map<String, Map<String, String>> storages,
         @DefaultValue Map<String, String> admin,
+        @DefaultValue Map<String, String> clientPort,
         @DefaultValue Map<String, String> backup,
         @DefaultValue Submit submit) {
 

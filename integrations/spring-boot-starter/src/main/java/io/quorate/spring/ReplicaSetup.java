@@ -55,7 +55,12 @@ record ReplicaSetup(QuorateProperties properties) {
                         .digestInterval(digestInterval())
                         .limits(PropertyChecks.parsed("submit", this::submitLimits));
         setCluster(builder::cluster);
-        setAdmin(builder::admin);
+        setPort(AdminPortProvider.ADMIN, "admin", properties.admin(), builder::admin);
+        setPort(
+                AdminPortProvider.CLIENT,
+                "client-port",
+                properties.clientPort(),
+                builder::clientPort);
         backups().ifPresent(builder::backups);
         transportChange().ifPresent(builder::transportChange);
         return builder;
@@ -83,7 +88,12 @@ record ReplicaSetup(QuorateProperties properties) {
                 .keySet()
                 .forEach(name -> builder.engineSettings(name, engines().settings(name)));
         setCluster(builder::cluster);
-        setAdmin(builder::admin);
+        setPort(AdminPortProvider.ADMIN, "admin", properties.admin(), builder::admin);
+        setPort(
+                AdminPortProvider.CLIENT,
+                "client-port",
+                properties.clientPort(),
+                builder::clientPort);
         backups().ifPresent(builder::backups);
         transportChange().ifPresent(builder::transportChange);
         return builder;
@@ -141,25 +151,26 @@ record ReplicaSetup(QuorateProperties properties) {
         }
     }
 
-    private void setAdmin(BiConsumer<String, Map<String, String>> builder) {
-        Map<String, String> written = new LinkedHashMap<>(properties.admin());
+    private static void setPort(
+            String provider,
+            String property,
+            Map<String, String> given,
+            BiConsumer<String, Map<String, String>> builder) {
+        Map<String, String> written = new LinkedHashMap<>(given);
         String address = written.remove(LISTEN);
         if (address != null && !address.isBlank()) {
             AdminPortProvider port =
-                    Providers.services(AdminPortProvider.class)
-                            .findFirst()
-                            .orElseThrow(
-                                    () ->
-                                            PropertyChecks.invalid(
-                                                    "admin.listen",
-                                                    "add the module consensus-admin to the class path"));
+                    PropertyChecks.parsed(
+                            property + ".listen", () -> AdminPortProvider.named(provider));
             builder.accept(
                     TypedText.stripped(address),
-                    PropertyChecks.parsed("admin", () -> PartProperties.settings(port, written)));
+                    PropertyChecks.parsed(property, () -> PartProperties.settings(port, written)));
         } else if (address == null && !written.isEmpty()) {
             throw PropertyChecks.invalid(
-                    "admin.listen",
-                    "it is missing; without an address, the other settings of quorate.admin have no effect");
+                    property + ".listen",
+                    "it is missing; without an address, the other settings of quorate."
+                            + property
+                            + " have no effect");
         }
     }
 

@@ -1,0 +1,167 @@
+package io.quorate.admin.port;
+
+import io.grpc.Attributes;
+import io.grpc.Grpc;
+import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.EventLoopGroup;
+import io.quorate.admin.access.AdminAccess;
+import io.quorate.admin.status.AdvertisedAddress;
+import io.quorate.api.AdminPortProvider;
+import io.quorate.api.Replica;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.TlsStatus;
+import io.quorate.api.session.CallerFailure;
+import io.quorate.api.support.OpenParts;
+import io.quorate.runtime.caller.CallerService;
+import io.quorate.runtime.caller.Decoding;
+import io.quorate.runtime.group.Group;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The open client port of a replica or of a node with many groups. It shares no thread, connection
+ * or memory with the admin port.
+ */
+final class ClientPort implements AdminPortProvider.Port {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClientPort.class);
+
+    private static final int CALLS_PER_CONNECTION_MAX = 256;
+    private static final int SPARE_CONNECTIONS = 128;
+
+    private final ClientPortSettings settings;
+    private final OpenParts parts;
+    private final PortCredentials credentials;
+    private final PortConnections connections;
+    private final SecureRandom random = new SecureRandom();
+
+    /** Finds the replica for the group of a request. */
+    private volatile Function<OptionalInt, Replica> replicas;
+
+    ClientPort(ClientPortSettings settings, OpenParts parts) {
+        this.settings = settings;
+        this.parts = parts;
+        this.replicas =
+                group -> {
+                    throw unavailable("is starting: it reads its data, or fetches it from a peer");
+                };
+        this.credentials = parts.add(new PortCredentials(settings.port(), AdminAccess.CLOSED));
+        this.connections = new PortConnections(settings.connectionsMax(), SPARE_CONNECTIONS);
+        parts.add(
+                new PortServer(
+                        settings.port(),
+                        credentials.sslContext(),
+                        connections,
+                        CALLS_PER_CONNECTION_MAX,
+                        this::addMethods));
+    }
+
+    private void addMethods(NettyServerBuilder server, EventLoopGroup network) {
+        Executor loop = task -> executeUnlessStopped(network, task);
+        DecodingThreads decoding = parts.add(new DecodingThreads(loop));
+        long period = DecodingThreads.PERIOD.toNanos();
+        network.scheduleWithFixedDelay(decoding::watch, period, period, TimeUnit.NANOSECONDS);
+        PortMemory memory =
+                new PortMemory(
+                        settings.bufferedBytesMax(),
+                        connection -> loop.execute(() -> evict(connection)));
+        GroupCalls calls =
+                new GroupCalls(
+                        (group, user) ->
+                                CallerService.of(
+                                        replicas.apply(group), decoding.of(user), random::nextLong),
+                        settings.resultBytesMax());
+        ServedCall.Port port =
+                new ServedCall.Port(calls, credentials.guard(), new RefusalLog(), memory, loop);
+        server.directExecutor()
+                .fallbackHandlerRegistry(new GroupMethods(port, connections, settings.feedsMax()))
+                .addTransportFilter(memory)
+                .addStreamTracerFactory(memory.arrivals())
+                .maxInboundMessageSize(settings.requestBytesMax())
+                .permitKeepAliveWithoutCalls(true);
+    }
+
+    /** The replica's own threads pass on replies and events, and must not fail for the port. */
+    private static void executeUnlessStopped(Executor network, Runnable task) {
+        try {
+            network.execute(task);
+        } catch (RejectedExecutionException e) {
+            // The port has closed its connections, so nobody waits for the task.
+        }
+    }
+
+    private void evict(Attributes connection) {
+        LOG.warn(
+                "the client port is at twice its buffered_bytes_max, and closes the connection from {}, which holds the most",
+                connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+        connections.close(connection);
+    }
+
+    @Override
+    public void serve(Replica replica) {
+        onOpened(replica);
+        replicas =
+                group -> {
+                    if (group.orElse(0) != 0) {
+                        throw GroupCalls.invalid(
+                                "this replica has no numbered groups: leave out the group");
+                    }
+                    return replica;
+                };
+    }
+
+    @Override
+    public void serve(ReplicaNode node) {
+        replicas =
+                group -> {
+                    int number = group.orElseGet(() -> onlyGroup(node));
+                    Optional<Replica> open = node.replica(number);
+                    return open.orElseThrow(
+                            () ->
+                                    unavailable(
+                                            "has no open group "
+                                                    + Integer.toUnsignedString(number)));
+                };
+    }
+
+    private int onlyGroup(ReplicaNode node) {
+        SortedSet<Integer> groups = node.groups();
+        if (groups.size() != 1) {
+            throw groups.isEmpty()
+                    ? unavailable("has no group")
+                    : GroupCalls.invalid("this node has " + groups.size() + " groups: name one");
+        }
+        return groups.first();
+    }
+
+    private CallerFailure unavailable(String problem) {
+        return CallerFailure.refused(
+                CallerFailure.Code.UNAVAILABLE,
+                "node " + settings.port().plan().self() + " " + problem);
+    }
+
+    @Override
+    public void onOpened(Replica replica) {
+        Group.of(replica).addConcerns(() -> credentials.concerns(TlsStatus.NONE));
+        CallerService.of(replica, Decoding.IN_PLACE, random::nextLong)
+                .advertise(
+                        () ->
+                                AdvertisedAddress.of(
+                                        settings.advertised(),
+                                        settings.port().plan().self(),
+                                        replica.engine().status().membership().members()));
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

@@ -1,0 +1,249 @@
+package io.quorate.admin.port;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.quorate.admin.wire.GroupMessages;
+import io.quorate.admin.wire.Role;
+import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.EncodedResult;
+import io.quorate.api.FeedEvent;
+import io.quorate.api.FeedPlace;
+import io.quorate.api.NodeId;
+import io.quorate.api.Position;
+import io.quorate.api.Positioned;
+import io.quorate.api.ReadMode;
+import io.quorate.api.session.CallerFailure;
+import io.quorate.group.v1.CloseSessionReply;
+import io.quorate.group.v1.CloseSessionRequest;
+import io.quorate.group.v1.FeedEntry;
+import io.quorate.group.v1.FeedRequest;
+import io.quorate.group.v1.MembersReply;
+import io.quorate.group.v1.MembersRequest;
+import io.quorate.group.v1.OpenSessionReply;
+import io.quorate.group.v1.OpenSessionRequest;
+import io.quorate.group.v1.QueryReply;
+import io.quorate.group.v1.QueryRequest;
+import io.quorate.group.v1.Result;
+import io.quorate.group.v1.SubmitReply;
+import io.quorate.group.v1.SubmitRequest;
+import io.quorate.runtime.caller.CallerService;
+import io.quorate.runtime.session.CallerCommand;
+import java.time.Duration;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+/**
+ * Reads the requests of {@code quorate_group.proto}, passes them to the {@link CallerService} of
+ * their group, and builds the replies. Methods throw, or fail, with a {@link CallerFailure}.
+ */
+final class GroupCalls {
+
+    static final String SUBMIT = "Submit";
+
+    /** Finds the service of a group, which is absent from a request for the port's only one. */
+    interface Services {
+        CallerService of(OptionalInt group, String user);
+    }
+
+    /** A method with one reply, whose handler gets the user and the request. */
+    private record Method<Q>(
+            Role role,
+            Parser<Q> requests,
+            BiFunction<String, Q, CompletionStage<? extends Message>> handler) {
+
+        CompletionStage<? extends Message> call(String user, ByteString request) {
+            return handler.apply(user, parse(requests, request));
+        }
+    }
+
+    /** A request for a feed that has passed the checks. */
+    record Following(CallerService service, FeedPlace after) {}
+
+    private static final Parser<FeedRequest> FEED_REQUESTS =
+            DiscardUnknownFieldsParser.wrap(FeedRequest.parser());
+
+    private final Services services;
+    private final int resultBytesMax;
+    private final Map<String, Method<?>> methods =
+            Map.of(
+                    "Members",
+                    method(Role.READ, MembersRequest.parser(), this::members),
+                    "Query",
+                    method(Role.READ, QueryRequest.parser(), this::query),
+                    SUBMIT,
+                    method(Role.WRITE, SubmitRequest.parser(), this::submit),
+                    "OpenSession",
+                    method(Role.WRITE, OpenSessionRequest.parser(), this::open),
+                    "CloseSession",
+                    method(Role.WRITE, CloseSessionRequest.parser(), this::close));
+
+    GroupCalls(Services services, int resultBytesMax) {
+        this.services = services;
+        this.resultBytesMax = resultBytesMax;
+    }
+
+    /** Unknown fields would take many times their size on the heap. */
+    private static <Q extends Message> Method<Q> method(
+            Role role,
+            Parser<Q> requests,
+            BiFunction<String, Q, CompletionStage<? extends Message>> handler) {
+        return new Method<>(role, DiscardUnknownFieldsParser.wrap(requests), handler);
+    }
+
+    /** The methods with one reply. */
+    Set<String> names() {
+        return methods.keySet();
+    }
+
+    Role roleOf(String method) {
+        return find(method).role;
+    }
+
+    CompletionStage<? extends Message> call(String method, String user, ByteString request) {
+        return find(method).call(user, request);
+    }
+
+    private Method<?> find(String name) {
+        Method<?> method = methods.get(name);
+        if (method == null) {
+            throw invalid("the stream carries no method '" + name + "'");
+        }
+        return method;
+    }
+
+    private CompletionStage<MembersReply> members(String user, MembersRequest request) {
+        return service(request.hasGroup(), request.getGroup(), user)
+                .members()
+                .thenApply(GroupCalls::membersReply);
+    }
+
+    private static MembersReply membersReply(CallerService.Members members) {
+        MembersReply.Builder reply =
+                MembersReply.newBuilder()
+                        .setNode(members.self().value())
+                        .setLeader(members.leader().map(NodeId::value).orElse(0));
+        members.addresses()
+                .forEach(
+                        (node, at) ->
+                                reply.addMembersBuilder().setNode(node.value()).setAddress(at));
+        return reply.build();
+    }
+
+    private CompletionStage<SubmitReply> submit(String user, SubmitRequest request) {
+        CallerCommand command =
+                new CallerCommand(
+                        GroupMessages.bytesOf(request.getCommand()),
+                        request.getKey(),
+                        request.getSession(),
+                        request.getSequence(),
+                        request.getAcknowledged(),
+                        request.getOrdered());
+        return service(request.hasGroup(), request.getGroup(), user)
+                .submit(user, command)
+                .thenApply(
+                        done ->
+                                SubmitReply.newBuilder()
+                                        .setPosition(done.position().toString())
+                                        .setResult(resultOf(done.value()))
+                                        .build());
+    }
+
+    private CompletionStage<OpenSessionReply> open(String user, OpenSessionRequest request) {
+        return service(request.hasGroup(), request.getGroup(), user)
+                .openSession(user, request.getTimeoutMillis())
+                .thenApply(session -> OpenSessionReply.newBuilder().setSession(session).build());
+    }
+
+    private CompletionStage<CloseSessionReply> close(String user, CloseSessionRequest request) {
+        return service(request.hasGroup(), request.getGroup(), user)
+                .closeSession(user, request.getSession())
+                .thenApply(closed -> CloseSessionReply.getDefaultInstance());
+    }
+
+    private CompletionStage<QueryReply> query(String user, QueryRequest request) {
+        CallerService service = service(request.hasGroup(), request.getGroup(), user);
+        String name = request.getName();
+        Bytes argument = GroupMessages.bytesOf(request.getArgument());
+        CompletionStage<Positioned<EncodedResult>> read =
+                request.hasAtLeast()
+                        ? service.queryAt(
+                                name, argument, checked(() -> Position.parse(request.getAtLeast())))
+                        : service.query(name, argument, checked(() -> modeOf(request)));
+        return read.thenApply(
+                done ->
+                        QueryReply.newBuilder()
+                                .setPosition(done.position().toString())
+                                .setResult(resultOf(done.value()))
+                                .build());
+    }
+
+    private static ReadMode modeOf(QueryRequest request) {
+        return request.hasStaleMillis()
+                ? new ReadMode.Stale(Duration.ofMillis(request.getStaleMillis()))
+                : ReadMode.LINEARIZABLE;
+    }
+
+    Following following(String user, ByteString bytes) {
+        FeedRequest request = parse(FEED_REQUESTS, bytes);
+        return new Following(
+                service(request.hasGroup(), request.getGroup(), user),
+                checked(() -> FeedPlace.parse(request.getAfter())));
+    }
+
+    FeedEntry entryOf(FeedEvent<Bytes, Bytes> event, CallerService service) {
+        FeedEntry.Builder entry =
+                FeedEntry.newBuilder()
+                        .setPlace(event.place().toString())
+                        .setPosition(event.place().position().toString());
+        if (event instanceof FeedEvent.Command<Bytes, Bytes> applied) {
+            entry.setCommand(GroupMessages.toMessage(applied.command()))
+                    .setResult(resultOf(service.resultOf(applied.result())));
+        } else if (event instanceof FeedEvent.Timer<Bytes, Bytes> timer) {
+            entry.setTimer(timer.name());
+        }
+        return entry.build();
+    }
+
+    private Result resultOf(EncodedResult result) {
+        int bytes = result.body().size();
+        return GroupMessages.toMessage(
+                bytes <= resultBytesMax
+                        ? result
+                        : EncodedResult.lost(
+                                new ConsensusError.TooLarge("a result", bytes, resultBytesMax)
+                                                .message()
+                                        + ", which is half of the client port's buffered_bytes_max"));
+    }
+
+    private CallerService service(boolean hasGroup, int group, String user) {
+        return services.of(hasGroup ? OptionalInt.of(group) : OptionalInt.empty(), user);
+    }
+
+    private static <Q> Q parse(Parser<Q> parser, ByteString request) {
+        try {
+            return parser.parseFrom(request);
+        } catch (InvalidProtocolBufferException e) {
+            throw invalid("the request cannot be read: " + e.getMessage());
+        }
+    }
+
+    private static <T> T checked(Supplier<T> field) {
+        try {
+            return field.get();
+        } catch (IllegalArgumentException e) {
+            throw invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    static CallerFailure invalid(String problem) {
+        return CallerFailure.refused(CallerFailure.Code.INVALID, problem);
+    }
+}
