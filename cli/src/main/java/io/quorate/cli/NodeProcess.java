@@ -41,17 +41,19 @@ final class NodeProcess {
     }
 
     /**
-     * Waits until the node has stopped. Closes the node if it should be restarted, either to repair
-     * damaged files, or to reopen its store after a full disk.
+     * Waits until the node has stopped. Closes the node if it should be restarted: to repair
+     * damaged files, to rejoin, or to reopen its store after a full disk.
      *
      * @return whether to start the node again in this process
      */
-    boolean closesForRestart() {
+    boolean closesForRestart(boolean mayRejoin) {
         ConsensusError error = awaitStop().error();
         if (error instanceof ConsensusError.DiskFull) {
             err.println("node " + self + " closes to reopen its store: " + error.message());
         } else if (hasFoundDamage() && NodeRepair.isOn(node.config())) {
             err.println("node " + self + " closes to repair its files: " + error.message());
+        } else if (mayRejoin && error instanceof ConsensusError.Amnesia) {
+            err.println("node " + self + " closes to ask whether it is being replaced");
         } else {
             return false;
         }

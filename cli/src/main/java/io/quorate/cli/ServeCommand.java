@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.admin.status.ShellWord;
+import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
@@ -24,8 +25,6 @@ import io.quorate.server.config.NodeFiles;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.log.Logging;
 import io.quorate.server.node.Node;
-import io.quorate.server.node.NodeRebuild;
-import io.quorate.server.node.NodeRejoin;
 import io.quorate.server.node.NodeStop;
 import io.quorate.server.node.RecoveryAdvice;
 import java.io.IOException;
@@ -66,7 +65,10 @@ final class ServeCommand extends BaseCommand {
             })
     private boolean rebuild;
 
-    private boolean hasRejoined;
+    /**
+     * A process tries to rejoin only once, since a second loss may mean that the disk is broken.
+     */
+    private boolean mayRejoin = true;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -104,16 +106,13 @@ final class ServeCommand extends BaseCommand {
         RecoveryAdvice advice =
                 new RecoveryAdvice(config, options.serveCommand(config.self()), folderOfUp(config));
         try {
-            if (rebuild && !hasRejoined) {
+            ListenAddresses.await(config, ListenAddresses.TIMEOUT, err()::println);
+            if (rebuild) {
                 rebuild(config);
             }
-            ListenAddresses.await(config, ListenAddresses.TIMEOUT, err()::println);
-            new NodeRejoin(config).beforeStart();
+
             return runUntilStopped(config, advice, reason);
         } catch (ConsensusException e) {
-            if (NodeRejoin.helpsAfter(e.error()) && rejoins(config)) {
-                return serve(config, reason);
-            }
             if (new NodeStop(e.error()).restartHelps()) {
                 throw new ConsensusException(advice.addedTo(e.error()), e);
             }
@@ -130,34 +129,23 @@ final class ServeCommand extends BaseCommand {
                 .map(ClusterFolder::path);
     }
 
-    /**
-     * Replaces the storage of a learner that has lost data with a new one from the leader, and
-     * returns whether that succeeded. A process does this only once, since a second loss may mean
-     * that the disk is broken.
-     */
-    private boolean rejoins(NodeConfig config) throws InterruptedException {
-        if (hasRejoined) {
-            return false;
-        }
-        hasRejoined = new NodeRejoin(config).join();
-        return hasRejoined;
-    }
-
     private void rebuild(NodeConfig config) {
         if (isAlone(config)) {
             throw new UsageException("a standalone node has no other replica to be rebuilt from");
         }
         out().printf(
                         "node %s continues from another replica's state at position %s%n",
-                        config.self(), NodeRebuild.prepare(config));
+                        config.self(), Node.rebuild(config));
     }
 
-    /** Runs the node, and restarts it to repair damaged files, unless its disk keeps failing. */
-    private int runUntilStopped(NodeConfig config, RecoveryAdvice advice, ExitReason reason)
-            throws InterruptedException {
+    /**
+     * Runs the node, and restarts it to repair its files or to rejoin, unless its disk keeps
+     * failing.
+     */
+    private int runUntilStopped(NodeConfig config, RecoveryAdvice advice, ExitReason reason) {
         NodeProcess process = start(config);
         ArrayDeque<Long> restarts = new ArrayDeque<>();
-        while (process.closesForRestart()) {
+        while (process.closesForRestart(mayRejoin)) {
             long now = System.nanoTime();
             restarts.removeIf(at -> now - at > Duration.ofHours(1).toNanos());
             if (process.hasFoundDamage()) {
@@ -171,15 +159,12 @@ final class ServeCommand extends BaseCommand {
                                 .formatted(config.self(), restarts.size(), config.dataDirectory()));
                 return ExitCode.NEEDS_OPERATOR;
             }
-            process = new NodeProcess(Node.start(config), err());
+            boolean isForRejoin = process.awaitStop().error() instanceof ConsensusError.Amnesia;
+            Node node = Node.start(config, mayRejoin);
+            mayRejoin = node.mayRejoin() && !isForRejoin;
+            process = new NodeProcess(node, err());
         }
         NodeStop stop = process.awaitStop();
-        if (NodeRejoin.helpsAfter(stop.error())) {
-            process.closeAndThen(() -> {});
-            if (rejoins(config)) {
-                return runUntilStopped(config, advice, reason);
-            }
-        }
         String stopped = stop.restartHelps() ? " has stopped, start it again: " : " has stopped: ";
         String message = advice.message(stop.error());
         process.closeAndThen(() -> printExit(reason, "node " + config.self() + stopped, message));
@@ -204,6 +189,7 @@ final class ServeCommand extends BaseCommand {
                             data, other.get());
         }
         Node node = Node.start(config);
+        mayRejoin = node.mayRejoin();
         folder.startedBy(configFile);
         NodeProcess process = new NodeProcess(node, err());
         out().printf(

@@ -9,8 +9,8 @@ import io.quorate.kv.protocol.KvToken;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.Mistake;
+import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
-import io.quorate.server.node.NodeRejoin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,8 +108,12 @@ final class FolderAccess {
         Config ofNodes = members.config();
         return ofNodes.mistakes().isEmpty()
                 && members.table(node).isPresent()
-                && new NodeRejoin(ConfigFiles.nodeConfig(ofNodes, node)).isLogGone()
+                && isLogGone(ConfigFiles.nodeConfig(ofNodes, node))
                 && hasAnyLog(ofNodes);
+    }
+
+    private static boolean isLogGone(NodeConfig config) {
+        return config.keepsLog() && new NodeFolder(config.dataDirectory()).lacksLog();
     }
 
     /**

@@ -11,10 +11,8 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.runtime.group.ContactWatch;
-import io.quorate.server.node.NodeRebuild;
-import io.quorate.server.node.NodeRejoin;
+import io.quorate.server.node.Node;
 import io.quorate.server.node.TestNodes;
-import io.quorate.server.peer.CurrentMembers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -209,7 +207,7 @@ class ClusterCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
-    void aRebuildAndARejoinFindMembersThatAreNotInTheConfig(String engine) throws Exception {
+    void aRebuildFindsMembersThatAreNotInTheConfig(String engine) throws Exception {
         try (GrowingCluster cluster =
                 GrowingCluster.start(
                         directory,
@@ -233,14 +231,9 @@ class ClusterCommandTest {
                 admin.demote(NodeId.of(1), OptionalLong.empty(), true);
             }
             cluster.stop(1);
-            assertThat(CurrentMembers.ask(cluster.config(1)).endpoints())
-                    .extracting(CurrentMembers.Endpoint::node)
-                    .containsExactly(4);
-
             cluster.stop(2);
             cluster.stop(3);
-            assertThat(NodeRebuild.prepare(cluster.config(1))).isPositive();
-            assertThat(new NodeRejoin(cluster.config(1)).join()).isTrue();
+            assertThat(Node.rebuild(cluster.config(1))).isPositive();
         }
     }
 

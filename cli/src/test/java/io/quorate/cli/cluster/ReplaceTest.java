@@ -9,20 +9,23 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.cli.Cli;
 import io.quorate.cli.local.FolderMembers;
+import io.quorate.cli.local.Folders;
+import io.quorate.kv.protocol.BlockingSink;
 import io.quorate.kv.protocol.KvConnection;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.v1.StateReply;
 import io.quorate.kv.v1.StateRequest;
-import io.quorate.server.digest.StateReceiver;
-import io.quorate.server.node.NodeRejoin;
+import io.quorate.server.node.Node;
 import io.quorate.server.node.TestNodes;
 import io.quorate.server.peer.PeerConnections;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,30 +53,99 @@ class ReplaceTest {
             Path oldDisk = Files.move(data, directory.resolve("old-disk"));
             cluster.ok("kv", "put", "after", "2", "--namespace", name);
 
-            NodeRejoin rejoin = new NodeRejoin(cluster.config(3));
-            rejoin.beforeStart();
             assertStopsForLostData(cluster);
-            assertThat(rejoin.join()).as("a voter joins again").isFalse();
             assertLeaderRefusesAVoter(cluster);
 
             demoteByAnInterruptedCommand(cluster);
-            assertThat(rejoin.join()).isTrue();
-            assertThat(data.resolve("set-aside-1/consensus")).isDirectory();
             // The node is lost again before it is promoted, while nothing is written.
             cluster.start(3);
             cluster.ok("cluster", "replace", "3", "--learner");
             cluster.kill(3);
             Path secondDisk = Files.move(data, directory.resolve("second-disk"));
-            rejoin.beforeStart();
             cluster.start(3);
             assertVotesAgain(cluster, name);
-
+            assertThat(list(data, "set-aside-*")).isEmpty();
             cluster.kill(3);
             for (Path disk : new Path[] {oldDisk, secondDisk}) {
                 cluster.wipe(3);
                 Files.move(disk, data);
                 assertStopsForLostData(cluster);
             }
+        }
+    }
+
+    @Test
+    void anOlderCopyRejoinsOverThePeerPortAloneAndIsSetAside() throws Exception {
+        try (FolderCluster cluster =
+                new FolderCluster(
+                        directory.resolve("c"),
+                        "--secure",
+                        "--engine=paxos",
+                        "--transport=thrift")) {
+            // Without this user, the client ports refuse the calls of nodes.
+            Path users = cluster.folder().path().resolve("users");
+            List<String> lines = new ArrayList<>(Files.readAllLines(users));
+            assertThat(lines.removeIf(line -> line.startsWith("nodes"))).isTrue();
+            Files.write(users, lines);
+
+            start(cluster, "shop");
+            cluster.ok("kv", "put", "before", "1", "--namespace", "shop");
+            cluster.awaitApplied();
+            cluster.kill(3);
+            Path data = cluster.config(3).dataDirectory();
+            Path copy = directory.resolve("copy");
+            copy(data, copy);
+            cluster.start(3);
+            cluster.ok("kv", "put", "after", "2", "--namespace", "shop");
+            cluster.ok("kv", "put", "other", "2");
+            cluster.awaitApplied();
+            cluster.kill(3);
+            cluster.wipe(3);
+            Files.move(copy, data);
+            demoteByAnInterruptedCommand(cluster);
+
+            cluster.start(3);
+            assertThat(cluster.node(3).mayRejoin()).isTrue();
+            awaitAmnesia(cluster);
+            assertThatThrownBy(() -> Node.start(cluster.config(3), false))
+                    .hasMessageContaining("has lost what it had stored");
+            assertThat(list(data, "set-aside-*")).isEmpty();
+            cluster.start(3);
+
+            assertThat(cluster.node(3).mayRejoin()).isFalse();
+            assertThat(data.resolve("set-aside-1/consensus")).isDirectory();
+            assertVotesAgain(cluster, "shop");
+        }
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*", "[!i]*"})
+    void aStoreThatOutlastsItsLogIsSetAside(String lostFiles) throws Exception {
+        try (FolderCluster cluster = new FolderCluster(directory.resolve("c"))) {
+            cluster.start(1, 2, 3);
+            cluster.ok("kv", "put", "before", "1");
+            cluster.ok("kv", "put", "after", "2");
+            cluster.awaitApplied();
+            cluster.node(3).close();
+            cluster.kill(3);
+            Path data = cluster.config(3).dataDirectory();
+            for (Path file : list(data.resolve("consensus"), lostFiles)) {
+                Folders.remove(file);
+            }
+            demoteByAnInterruptedCommand(cluster);
+
+            cluster.start(3);
+
+            assertThat(data.resolve("set-aside-1/kv")).isDirectory();
+            assertVotesAgain(cluster, "default");
         }
     }
 
@@ -99,11 +171,10 @@ class ReplaceTest {
                 Files.write(copy, new byte[1], StandardOpenOption.APPEND);
             }
 
-            new NodeRejoin(cluster.config(3)).beforeStart();
+            cluster.start(3);
 
             assertThat(copies).noneMatch(Files::exists);
             assertThat(list(cluster.config(3).dataDirectory(), "set-aside-*")).isEmpty();
-            cluster.start(3);
             assertVotesAgain(cluster, "default");
         }
     }
@@ -155,14 +226,11 @@ class ReplaceTest {
             cluster.kill(3);
             cluster.wipe(3);
 
-            NodeRejoin rejoin = new NodeRejoin(cluster.config(3));
-            rejoin.beforeStart();
             assertStopsForLostData(cluster);
             demoteByAnInterruptedCommand(cluster);
             long epoch = status(cluster, cluster.leader()).epoch();
-            assertThat(rejoin.join()).isTrue();
-
-            cluster.kill(1, 2);
+            cluster.start(3);
+            cluster.kill(3, 1, 2);
             cluster.start(3);
             assertThat(status(cluster, 3).epoch()).as("its promise").isGreaterThanOrEqualTo(epoch);
             assertThat(status(cluster, 3).membership().learners()).containsExactly(NodeId.of(3));
@@ -184,6 +252,10 @@ class ReplaceTest {
 
     private static void assertStopsForLostData(FolderCluster cluster) {
         cluster.start(3);
+        awaitAmnesia(cluster);
+    }
+
+    private static void awaitAmnesia(FolderCluster cluster) {
         assertThat(cluster.node(3).stopped().toCompletableFuture().join().error())
                 .isInstanceOf(ConsensusError.Amnesia.class);
         cluster.kill(3);
@@ -192,10 +264,12 @@ class ReplaceTest {
     private static void assertLeaderRefusesAVoter(FolderCluster cluster) {
         KvConnection connection =
                 PeerConnections.open(
-                        cluster.config(3), cluster.node(cluster.leader()).clientAddress());
-        try (StateReceiver receiver = new StateReceiver()) {
-            receiver.request(connection, StateRequest.newBuilder().setLearner(3).build());
-            assertThatThrownBy(() -> receiver.copyTo(OutputStream.nullOutputStream()))
+                        cluster.config(3).clients().asClient(),
+                        cluster.node(cluster.leader()).clientAddress());
+        try (BlockingSink<StateReply> replies = new BlockingSink<>()) {
+            replies.open(
+                    connection, KvMethod.STATE, StateRequest.newBuilder().setLearner(3).build());
+            assertThatThrownBy(() -> replies.next(TestNodes.PATIENCE, () -> {}))
                     .hasMessageContaining("node 3 is not a learner");
         } finally {
             connection.close();

@@ -306,6 +306,11 @@ public final class Group implements AutoCloseable {
         return started;
     }
 
+    /** As {@link JoinPointSource#serveRebuilds}, if the group gives join points. */
+    public void serveRebuilds(Supplier<Optional<String>> doubtOfState) {
+        joinPoints.ifPresent(source -> source.serveRebuilds(doubtOfState));
+    }
+
     /** Adds an application's listener before the start. */
     public void addListener(EngineListener listener) {
         engine.addListener(threads().wrap(listener));

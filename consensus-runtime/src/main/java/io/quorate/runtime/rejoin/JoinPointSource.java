@@ -18,6 +18,7 @@ import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.rejoin.RejoinMessages.Chunk;
 import io.quorate.runtime.rejoin.RejoinMessages.Standing;
+import io.quorate.runtime.rejoin.RejoinMessages.State;
 import io.quorate.runtime.support.Fields;
 import io.quorate.runtime.transfer.SnapshotSource;
 import java.util.Map;
@@ -28,12 +29,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Answers the {@link Rejoin} of a peer. That peer has no history, so its messages pass the gate
- * unchecked: only a learner gets a state, and only if it has lost its data in this history.
+ * unchecked: only a learner gets a state, and only if it has lost its data in this history. If it
+ * {@linkplain #serveRebuilds serves rebuilds}, any member that names this history gets a snapshot
+ * too, but no join point.
  */
 public final class JoinPointSource implements AutoCloseable {
 
@@ -49,8 +53,12 @@ public final class JoinPointSource implements AutoCloseable {
     private final PeerCalls calls;
     private final SnapshotSource snapshots;
 
-    /** The latest join point of each learner. */
-    private final Map<NodeId, JoinPoint> given = new ConcurrentHashMap<>();
+    private record Given(Generation generation, long position) {}
+
+    /** The one snapshot that each peer may read. */
+    private final Map<NodeId, Given> given = new ConcurrentHashMap<>();
+
+    private volatile Supplier<Optional<String>> doubt = Optional::empty;
 
     /**
      * @param points takes a join point for a learner
@@ -99,10 +107,67 @@ public final class JoinPointSource implements AutoCloseable {
         calls.start();
     }
 
-    private Standing standing(NodeId node, Bytes history) {
-        if (!isOwnHistory.test(history.toUtf8())) {
-            throw invalid("it does not belong to the history " + history.toUtf8());
+    /**
+     * Answers each {@link StateCopy} from now on.
+     *
+     * @param doubtOfState why this replica's snapshot may be wrong; no peer gets it meanwhile
+     */
+    public void serveRebuilds(Supplier<Optional<String>> doubtOfState) {
+        doubt = doubtOfState;
+        calls.serve(RejoinMessages.STATE, (from, request) -> state(from, State.decode(request)));
+    }
+
+    private CompletionStage<Bytes> state(NodeId node, State request) {
+        requireOwn(request.history());
+        requireNoDoubt();
+        if (!engine.status().membership().contains(node)) {
+            throw invalid("node " + node + " is not a member");
         }
+        // Giving the same snapshot again lets a download resume.
+        boolean isRecent = stored().filter(own -> own.position() >= request.position()).isPresent();
+        CompletionStage<?> taken = isRecent ? CompletableFuture.allOf() : engine.snapshot();
+        return taken.thenApply(
+                any -> {
+                    Given snapshot =
+                            stored().orElseThrow(() -> invalid("it could not take a snapshot yet"));
+                    LOG.info(
+                            "node {} gets the snapshot at position {} to be rebuilt",
+                            node,
+                            snapshot.position());
+                    given.put(node, snapshot);
+                    return Fields.write(out -> out.writeLong(snapshot.position()));
+                });
+    }
+
+    private Optional<Given> stored() {
+        return engine.generation()
+                .flatMap(
+                        serving -> {
+                            SnapshotStore store = engine.snapshots(serving);
+                            return store.current()
+                                    .filter(
+                                            info ->
+                                                    info.position() > serving.start()
+                                                            && !store.isDamaged())
+                                    .map(info -> new Given(serving, info.position()));
+                        });
+    }
+
+    private void requireNoDoubt() {
+        Optional<String> objection = doubt.get();
+        if (objection.isPresent()) {
+            throw invalid(objection.get());
+        }
+    }
+
+    private void requireOwn(String history) {
+        if (!isOwnHistory.test(history)) {
+            throw invalid("it does not belong to the history " + history);
+        }
+    }
+
+    private Standing standing(NodeId node, Bytes history) {
+        requireOwn(history.toUtf8());
         EngineStatus status = engine.status();
         return new Standing(
                 status.membership().learners().contains(node),
@@ -120,15 +185,18 @@ public final class JoinPointSource implements AutoCloseable {
                                     "node {} gets the snapshot at position {} to join again",
                                     node,
                                     point.snapshot().position());
-                            given.put(node, point);
+                            given.put(
+                                    node,
+                                    new Given(point.generation(), point.snapshot().position()));
                             return point.encode();
                         });
     }
 
-    /** The join point that a request is for. */
-    private JoinPoint givenTo(NodeId node, Chunk request) {
+    /** The snapshot that a request is for, if it may still be sent. */
+    private Given givenTo(NodeId node, Chunk request) {
+        requireNoDoubt();
         return Optional.ofNullable(given.get(node))
-                .filter(point -> point.snapshot().position() == request.position())
+                .filter(snapshot -> snapshot.position() == request.position())
                 .orElseThrow(() -> invalid("it has given node " + node + " no such snapshot"));
     }
 

@@ -17,7 +17,7 @@ import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
-import io.quorate.runtime.rejoin.LeaderCalls.Offer;
+import io.quorate.runtime.rejoin.SourceCalls.Offer;
 import io.quorate.runtime.transfer.TransferTimer;
 import java.io.IOException;
 import java.time.Duration;
@@ -122,7 +122,8 @@ public final class Rejoin implements AutoCloseable {
         if (found.isFinal() || !found.hasSilentPeer()) {
             return follow(found);
         }
-        return CompletableFuture.supplyAsync(host::rejoinThroughOldPeers, starter)
+        Loss known = loss.in(history.answer());
+        return CompletableFuture.supplyAsync(() -> host.rejoinThroughOldPeers(known), starter)
                 .thenComposeAsync(
                         hasJoined ->
                                 hasJoined ? CompletableFuture.completedStage(true) : follow(found),
@@ -150,7 +151,7 @@ public final class Rejoin implements AutoCloseable {
 
     private CompletionStage<Boolean> fetchFrom(Member leader) {
         transport.updatePeers(List.of(leader));
-        return new LeaderCalls(leader.id(), history.answer().orElseThrow(), calls, lanes)
+        return new SourceCalls(leader.id(), history.answer().orElseThrow(), calls, lanes)
                 .offer(loss.begun())
                 .thenCompose(offer -> download(leader.id(), offer));
     }

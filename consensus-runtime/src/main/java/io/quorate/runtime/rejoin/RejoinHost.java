@@ -47,7 +47,7 @@ public interface RejoinHost {
      *
      * @return whether the replica has rejoined
      */
-    default boolean rejoinThroughOldPeers() {
+    default boolean rejoinThroughOldPeers(Loss loss) {
         return false;
     }
 }

@@ -8,7 +8,7 @@ import io.quorate.runtime.transfer.ChunkRequest;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The topics and messages of {@link Rejoin} and {@link JoinPointSource}. */
+/** The topics and messages of {@link Rejoin}, {@link StateCopy} and {@link JoinPointSource}. */
 final class RejoinMessages {
 
     /** The request is the ID of the caller's history; the answer is a {@link Standing}. */
@@ -16,6 +16,9 @@ final class RejoinMessages {
 
     /** The request is the ID of the caller's history; the answer is a {@link JoinPoint}. */
     static final String JOIN_POINT = "join-point";
+
+    /** The request is a {@link State}; the answer is the position of a snapshot. */
+    static final String STATE = "state";
 
     /** The request is the first {@link Chunk}; the answer has the snapshot's size and checksum. */
     static final String OFFER = "offer";
@@ -42,6 +45,22 @@ final class RejoinMessages {
             return Fields.read(
                     bytes,
                     in -> new Standing(in.readBoolean(), Fields.members(in).stream().findFirst()));
+        }
+    }
+
+    /** A member of that history wants a snapshot, if possible at that position or later. */
+    record State(String history, long position) {
+
+        Bytes encode() {
+            return Fields.write(
+                    out -> {
+                        out.writeUTF(history);
+                        out.writeLong(position);
+                    });
+        }
+
+        static State decode(Bytes bytes) {
+            return Fields.read(bytes, in -> new State(in.readUTF(), in.readLong()));
         }
     }
 

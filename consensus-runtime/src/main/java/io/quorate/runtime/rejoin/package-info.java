@@ -4,7 +4,8 @@
  *
  * <p>{@link Rejoin} asks, and the peer's {@link JoinPointSource} answers. A rejoin begins with a
  * {@link Loss}, in the folder of a {@link RejoinHost}. Its steps are {@code Survey}, {@code
- * LeaderCalls} and {@code Download}.
+ * SourceCalls} and {@code Download}. A {@link StateCopy} fetches only a state in the same way, for
+ * a member that keeps its log.
  */
 @NullMarked
 package io.quorate.runtime.rejoin;

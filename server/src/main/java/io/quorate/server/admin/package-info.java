@@ -1,5 +1,5 @@
 /**
- * Administrative calls, and sending the state for backups and rebuilds.
+ * Administrative calls, and sending the state for backups.
  *
  * <p>Begin at {@link AdminService}. {@code ExportSender} sends a front end's export of one state.
  */

@@ -158,6 +158,12 @@ public record NodeConfig(
                 Settings.of(Providers.storages().named(storage), settingsOf(Part.STORAGE)));
     }
 
+    /** Whether this node has a log that outlasts its process. */
+    public boolean keepsLog() {
+        return mode == DeploymentMode.REPLICATED
+                && Providers.storages().named(storage).survivesProcess();
+    }
+
     /** Whether this node keeps the cluster's state in a format that older builds read. */
     public boolean allowsDowngrade() {
         return new ConfigSchema().typed(values).bool(ConfigSchema.ALLOW_DOWNGRADE);

@@ -138,7 +138,7 @@ public final class NodeCredentials implements NodeService {
                                         WriteObstacle.Kind.FORWARDING,
                                         "node "
                                                 + config.self()
-                                                + " cannot call the client ports of other nodes, as for a rebuild, since its certificate "
+                                                + " cannot call the client ports of other nodes, as to add one, since its certificate "
                                                 + file
                                                 + " lacks the extended key usage clientAuth",
                                         "replace it with one for serverAuth and clientAuth; a running node reloads it"));

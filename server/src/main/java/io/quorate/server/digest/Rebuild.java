@@ -4,31 +4,21 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineEvent;
-import io.quorate.api.Providers;
-import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
-import io.quorate.api.StorageContext;
-import io.quorate.api.StorageProvider;
 import io.quorate.api.support.DurableFiles;
-import io.quorate.kv.protocol.KvConnection;
-import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.config.Part;
-import io.quorate.server.peer.CurrentMembers;
-import io.quorate.server.peer.PeerConnections;
-import io.quorate.server.trial.EngineTrial;
 import io.quorate.server.trial.TrialState;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
@@ -54,91 +44,36 @@ public final class Rebuild {
         this.directory = dataDirectory;
     }
 
+    /** Writes the state of another replica, and returns its position. */
+    @FunctionalInterface
+    public interface State {
+        long writeTo(OutputStream out) throws IOException;
+    }
+
     /**
-     * Fetches the new state, and sets the old one aside. When this returns, the node can be
-     * started; if it throws, the node is unchanged.
+     * Stores the new state, and sets the old one aside. When this returns, the node can be started;
+     * if it throws, the node's store is unchanged.
      *
      * @return the position of the new state
-     * @throws io.quorate.api.ConsensusException if the node could not start with any state, since
-     *     its log is damaged or it is already running
-     * @throws IllegalStateException if no other member provides its state; the message says why
      */
-    public static long prepare(NodeConfig config) {
-        EngineTrial.Found log = readIntactLog(config);
-        KvSecurity own = config.clients().asClient().withHistory(log.history());
-        Rebuild rebuild = new Rebuild(config.dataDirectory());
-        StringBuilder problems = new StringBuilder();
-        for (CurrentMembers.Endpoint member :
-                CurrentMembers.ask(config, own, log.members()).endpoints()) {
-            try {
-                long position = rebuild.fetch(own, member.address());
-                rebuild.setAside();
-                LOG.info(
-                        "node {} is rebuilt from the state of node {} at position {}",
-                        config.self(),
-                        member.node(),
-                        position);
-                return position;
-            } catch (KvFailure e) {
-                problems.append("; node ")
-                        .append(member.node())
-                        .append(" at ")
-                        .append(member.address())
-                        .append(": ")
-                        .append(e.getMessage());
-            } catch (IOException e) {
-                throw new UncheckedIOException(
-                        "node " + config.self() + " could not be rebuilt: " + e.getMessage(), e);
-            }
-        }
-        throw new IllegalStateException(
-                "no other member gives its state"
-                        + (problems.length() == 0 ? ": there is none" : problems));
-    }
-
-    /**
-     * Checks that the log is intact, and returns its history and members. A rebuild cannot replace
-     * a damaged log: the log holds this node's votes, which a state fetched from another replica
-     * does not contain.
-     */
-    public static EngineTrial.Found readIntactLog(NodeConfig config) {
-        StorageProvider storages = Providers.storages().named(config.storage());
-        Path log = config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER);
-        if (!storages.survivesProcess() || !Files.isDirectory(log)) {
-            return new EngineTrial.Found(Optional.empty(), List.of());
-        }
-        return EngineTrial.run(
-                storages,
-                new StorageContext(
-                        config.cluster(),
-                        config.self(),
-                        config.engine(),
-                        log,
-                        Settings.of(storages, config.settingsOf(Part.STORAGE))),
-                config.members(),
-                config::engineSettings,
-                new RebuiltStateMachine(new TrialState(Long.MAX_VALUE)));
-    }
-
-    private long fetch(KvSecurity own, String clientAddress) throws IOException {
+    public long begin(State state) throws IOException {
         DurableFiles.createDirectories(directory);
         Path part = directory.resolve(PART);
-        KvConnection connection = PeerConnections.open(own, clientAddress);
+        long position;
         try (FileChannel out =
                 FileChannel.open(
                         part,
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE,
                         StandardOpenOption.TRUNCATE_EXISTING)) {
-            long position = new StateReceiver().receive(connection, out).orElse(0L);
+            position = state.writeTo(Channels.newOutputStream(out));
             out.force(true);
-            check(position, part);
-            deleteStates();
-            DurableFiles.move(part, file(position));
-            return position;
-        } finally {
-            connection.close();
         }
+        check(position, part);
+        deleteStates();
+        DurableFiles.move(part, file(position));
+        setAside();
+        return position;
     }
 
     /** Checks the received state before the old one is replaced. */
@@ -239,8 +174,9 @@ public final class Rebuild {
                             doneIf(event.position() >= received, files);
                         }
                     });
+            // A snapshot at the received position may be the one of the old state.
             rebuilt.onCaughtUp(
-                    () -> engine.snapshot().thenAccept(taken -> doneIf(taken >= received, files)));
+                    () -> engine.snapshot().thenAccept(taken -> doneIf(taken > received, files)));
         }
     }
 

@@ -12,11 +12,11 @@ import io.quorate.kv.v1.SetFaultRequest;
 import io.quorate.kv.v1.StatisticsReply;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
-import io.quorate.server.admin.StateSender;
 import io.quorate.server.digest.LatestDigests;
 import io.quorate.server.kv.CommandConversion;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
+import io.quorate.server.legacy.StateRequests;
 import io.quorate.server.meter.NodeHistory;
 import io.quorate.server.status.EngineReport;
 import io.quorate.server.status.StatusAssembler;
@@ -31,7 +31,7 @@ public final class NodeCalls {
     private final NodeHistory history;
     private final KvDatabase database;
     private final LatestDigests digests;
-    private final StateSender states;
+    private final StateRequests states;
     private final ClusterTop top;
 
     public NodeCalls(
@@ -40,7 +40,7 @@ public final class NodeCalls {
             NodeHistory history,
             KvDatabase database,
             LatestDigests digests,
-            StateSender states,
+            StateRequests states,
             ClusterTop top) {
         this.top = top;
         this.status = status;
@@ -70,8 +70,7 @@ public final class NodeCalls {
                 KvMethod.PING,
                 request -> PingReply.newBuilder().setPayload(request.getPayload()).build());
         table.onStream(
-                KvMethod.STATE,
-                (request, sink) -> states.sendState(request, sink, table.failures()));
+                KvMethod.STATE, (request, sink) -> states.answer(request, sink, table.failures()));
         return table;
     }
 

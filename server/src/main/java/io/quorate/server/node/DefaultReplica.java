@@ -15,12 +15,14 @@ import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.history.HistoryGate;
+import io.quorate.runtime.start.Opening;
 import io.quorate.server.access.Gate;
 import io.quorate.server.backup.NodeBackups;
 import io.quorate.server.config.BackupConfig;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.TransportChangeConfig;
 import io.quorate.server.digest.DigestThread;
+import io.quorate.server.digest.Rebuild;
 import io.quorate.server.frontend.PortOpener;
 import io.quorate.server.group.Consensus;
 import io.quorate.server.group.KvGroup;
@@ -83,7 +85,8 @@ final class DefaultReplica {
     }
 
     @Singleton
-    KvReplica replica(ReplicaHome home, NodeRepair.Parts files) throws IOException {
+    KvReplica replica(ReplicaHome home, NodeRepair.Parts files, Opening opening)
+            throws IOException {
         NodeConfig config = home.config();
         KvStore store = home.services().addResource(files.openStore());
         VersionedStore versions = new VersionedStore(store);
@@ -96,7 +99,7 @@ final class DefaultReplica {
         return new KvReplica(
                 state,
                 home.log().isPresent()
-                        ? replicated(home, state.machine())
+                        ? replicated(home, state.machine(), opening)
                         : standalone(home, state.machine()));
     }
 
@@ -105,7 +108,7 @@ final class DefaultReplica {
         return new Consensus(engine, Optional.empty(), engine::start, engine::close);
     }
 
-    private static Consensus replicated(ReplicaHome home, StateMachine machine) {
+    private static Consensus replicated(ReplicaHome home, StateMachine machine, Opening opening) {
         NodeConfig config = home.config();
         HistoryGate transport = home.node().history().orElseThrow();
         Engines engines = home.node().engines();
@@ -127,14 +130,16 @@ final class DefaultReplica {
         Group group =
                 GroupBuilder.of(context, first, engines)
                         .addresses(TransportChangeConfig.provider(config)::addressProblem)
+                        .joinPoints(transport::belongsTo)
                         .build();
-        transport.guard(() -> group.engine().status().membership(), group::stopFor);
+        opening.guard(transport, group);
         return Consensus.of(group, group::start, group::close);
     }
 
     @Singleton
     Joined join(
             KvReplica replica,
+            NodeConfig config,
             PortOpener ports,
             List<StatusPart> ofNode,
             Optional<NamespaceCalls> namespaces) {
@@ -145,7 +150,20 @@ final class DefaultReplica {
                     calls.addTo(replica.adminCalls().orElseThrow());
                     group(replica).leader().checkLeavers(calls::checkLeaver);
                 });
+        replica.consensus()
+                .group()
+                .ifPresent(group -> group.serveRebuilds(() -> doubt(replica, config)));
         return new Joined(replica);
+    }
+
+    /** Why this node's snapshot may be wrong, so that no peer must get it. */
+    private static Optional<String> doubt(KvReplica replica, NodeConfig config) {
+        if (replica.divergence().divergence().isPresent()) {
+            return Optional.of("its own state has diverged");
+        }
+        return new Rebuild(config.dataDirectory())
+                .position()
+                .map(any -> "it was rebuilt, and has taken no snapshot since");
     }
 
     // The parts on which the node's own build. The replica starts them and has them in its status,

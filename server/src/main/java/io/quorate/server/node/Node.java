@@ -5,15 +5,11 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.ReservedGroups;
 import io.quorate.kv.protocol.access.AccessControl;
-import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.disk.DiskMonitor;
 import io.quorate.server.lifecycle.Container;
-import io.quorate.server.repair.NodeRepair;
 import io.quorate.server.replica.KvReplica;
 import io.quorate.server.thread.DaemonThreads;
 import io.quorate.server.thread.ThreadScheduler;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -27,8 +23,10 @@ public final class Node implements AutoCloseable {
     private final Container container;
     private final KvReplica replica;
     private final CompletionStage<NodeStop> stopped;
+    private final boolean mayRejoin;
 
-    private Node(NodeConfig config, Container container) {
+    Node(NodeConfig config, Container container, boolean mayRejoin) {
+        this.mayRejoin = mayRejoin;
         this.config = config;
         this.container = container;
         this.replica = container.start(DefaultReplica.Joined.class).replica();
@@ -39,33 +37,49 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Starts a node. If its files are damaged, it repairs them first, which may wait for peers. If
-     * one of the node's components cannot start, those already started are closed.
+     * Starts a node. If its files are damaged, it repairs them first. If it has lost data, and
+     * {@code quorate cluster replace} has made it a learner, it sets its files aside and rejoins
+     * from the leader's snapshot. Both wait for peers, until the thread is interrupted. If one of
+     * the node's components cannot start, those already started are closed.
      *
      * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Diverged} if its state
-     *     has diverged from that of its peers, and was not rebuilt since
+     *     has diverged from that of its peers, and was not {@linkplain #rebuild rebuilt} since
      * @throws RuntimeException the exception of the component that could not start
      */
     public static Node start(NodeConfig config) {
-        NodeParts parts = new NodeParts(config);
-        NodeRepair repair = new NodeRepair(config, parts);
-        return repair.start(
-                () -> {
-                    Optional<ConsensusError.Diverged> known =
-                            new DivergenceMark(config.dataDirectory()).read();
-                    if (known.isPresent()) {
-                        throw known.get().asException();
-                    }
-                    ThreadScheduler scheduler = new ThreadScheduler();
-                    // Created outside the container: it must check the disk before any bean opens a
-                    // file.
-                    DiskMonitor disk = new DiskMonitor(config, scheduler);
-                    return new Node(
-                            config,
-                            new Container(
-                                    config,
-                                    List.of(scheduler, repair, repair.probes(), parts, disk)));
-                });
+        return start(config, true);
+    }
+
+    /**
+     * As {@link #start(NodeConfig)}.
+     *
+     * @param mayRejoin false keeps the files of a node that has lost data, which then does not run
+     */
+    public static Node start(NodeConfig config, boolean mayRejoin) {
+        return new NodeHost(config, mayRejoin, ThreadScheduler::new).start();
+    }
+
+    /**
+     * Gives a stopped node the state of another member, and sets its own aside. Its log and its
+     * votes stay, and are repaired first if they are damaged. A call that has failed can be
+     * repeated, and resumes the download. Start the node afterwards.
+     *
+     * @return the position of the new state
+     * @throws io.quorate.api.ConsensusException if the node runs, or its log is beyond repair
+     * @throws IllegalStateException if the node has no log, or no member gives its state; the
+     *     message says why
+     */
+    public static long rebuild(NodeConfig config) {
+        return new NodeRebuild(config).run();
+    }
+
+    /**
+     * Whether another start is worth trying if this node stops with {@link ConsensusError.Amnesia}.
+     * A node whose folder is an older copy learns of that only while it runs, and rejoins at its
+     * next start. False if this start has tried to rejoin already, or could not.
+     */
+    public boolean mayRejoin() {
+        return mayRejoin;
     }
 
     /**

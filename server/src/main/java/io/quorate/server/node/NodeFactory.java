@@ -8,10 +8,12 @@ import io.quorate.api.Transport;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.runtime.generation.Engines;
+import io.quorate.runtime.generation.StoredEngines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
+import io.quorate.runtime.start.Opening;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.credentials.NodeCredentials;
@@ -54,12 +56,22 @@ final class NodeFactory {
     @Replicated
     @Bean(preDestroy = "close")
     HistoryGate transport(
-            NodeConfig config, NodeRepair.Parts parts, StoredGroup stored, Engines engines) {
+            NodeConfig config,
+            NodeRepair.Parts parts,
+            StoredGroup stored,
+            Engines engines,
+            Opening opening) {
         EngineProvider first = engines.needed(stored.firstEngine());
         Settings settings = Settings.of(first, config.engineSettings(first.name()));
         HistoryStore store =
                 HistoryStore.ofGroup(
                         config.self(), stored.storage(), stored.enginesByLog().keySet(), true);
+        opening.check(stored.storage(), store);
+        store.followBoots(
+                () ->
+                        StoredEngines.read(stored.firstEngine(), stored.storage()::note, Node.GROUP)
+                                .byLog()
+                                .keySet());
         // The status has the problems, and its concerns are logged.
         HistoryGate.Setup setup =
                 new HistoryGate.Setup(

@@ -6,6 +6,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.Providers;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
+import io.quorate.api.StorageProvider;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportLimits;
@@ -14,6 +15,7 @@ import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
 import io.quorate.runtime.generation.Engines;
+import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.history.FirstEngine;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
@@ -21,8 +23,11 @@ import io.quorate.server.config.NodeFolder;
 import io.quorate.server.config.Part;
 import io.quorate.server.config.ProcessLimits;
 import io.quorate.server.config.TransportChangeConfig;
+import io.quorate.server.digest.RebuiltStateMachine;
 import io.quorate.server.kv.CommandCheck;
 import io.quorate.server.repair.NodeRepair;
+import io.quorate.server.trial.EngineTrial;
+import io.quorate.server.trial.TrialState;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -73,14 +78,19 @@ public record NodeParts(NodeConfig config) implements NodeRepair.Parts {
 
     @Override
     public StorageContext storageContext() {
-        boolean isLearner =
-                config.members().stream()
-                        .anyMatch(member -> member.id().equals(config.self()) && !member.isVoter());
-        boolean joins = isLearner && !new NodeFolder(config.dataDirectory()).hasLog();
-        return config.storageContext(joins ? firstEngineOfMembers() : config.engine());
+        boolean isNew =
+                (config.keepsLog() || isLearner())
+                        && !new NodeFolder(config.dataDirectory()).hasLog();
+        return config.storageContext(isNew ? askFirstEngine() : config.engine());
     }
 
-    private String firstEngineOfMembers() {
+    private boolean isLearner() {
+        return config.members().stream()
+                .anyMatch(member -> member.id().equals(config.self()) && !member.isVoter());
+    }
+
+    /** The engine that the cluster began with. The config may name a later one. */
+    String askFirstEngine() {
         Optional<String> first =
                 new FirstEngine(
                                 config.cluster(),
@@ -88,13 +98,39 @@ public record NodeParts(NodeConfig config) implements NodeRepair.Parts {
                                 Membership.initial(config.members()),
                                 this::connect)
                         .ask(config.engine(), Providers.engines().names());
-        if (first.isEmpty()) {
+        if (first.isEmpty() && isLearner()) {
             LOG.warn(
                     "node {} could not get the cluster's first engine from any member, so it takes {}; if the others refuse it for its engine, empty its folder and start it again while they are up",
                     config.self(),
                     config.engine());
         }
         return first.orElse(config.engine());
+    }
+
+    /**
+     * What the log of the stopped node says, whatever its store holds; empty if it has no log.
+     *
+     * @throws io.quorate.api.ConsensusException if the log is damaged or in use
+     */
+    Optional<EngineTrial.Found> readLog() {
+        StorageProvider storages = Providers.storages().named(config.storage());
+        StorageContext context = config.storageContext(config.engine());
+        if (!storages.survivesProcess()) {
+            // Such a storage has no files for a trial.
+            try (StoredGroup stored = StoredGroup.open(storages::open, context, Node.GROUP)) {
+                return Optional.of(EngineTrial.Found.in(stored, config.members()));
+            }
+        }
+        if (!new NodeFolder(config.dataDirectory()).hasLog()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                EngineTrial.run(
+                        storages,
+                        context,
+                        config.members(),
+                        config::engineSettings,
+                        new RebuiltStateMachine(new TrialState(Long.MAX_VALUE))));
     }
 
     @Override

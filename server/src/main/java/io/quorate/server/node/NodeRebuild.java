@@ -1,21 +1,129 @@
 package io.quorate.server.node;
 
+import io.quorate.api.Providers;
+import io.quorate.api.SnapshotInfo;
+import io.quorate.api.SnapshotStore;
+import io.quorate.api.Storage;
+import io.quorate.api.StorageContext;
+import io.quorate.api.StorageProvider;
+import io.quorate.api.support.DurableFiles;
+import io.quorate.runtime.digest.DivergenceMark;
+import io.quorate.runtime.rejoin.StateCopy;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.digest.Rebuild;
+import io.quorate.server.legacy.OldPeers;
 import io.quorate.server.repair.NodeRepair;
+import io.quorate.server.trial.EngineTrial;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 
-/**
- * Replaces the state of a stopped node with that of another replica, even if the node's files are
- * damaged.
- */
-public final class NodeRebuild {
+/** Fetches the state of another replica for the {@link Rebuild} of a stopped node. */
+final class NodeRebuild {
 
-    private NodeRebuild() {}
+    /** A storage of its own, so that an interrupted download resumes, and the log is untouched. */
+    private static final String DOWNLOAD_FOLDER = "rebuild-download";
 
-    /**
-     * Fetches another member's state for the stopped node, and sets the node's old state aside.
-     * Returns the position of the new state. See {@link NodeRepair#rebuild}.
-     */
-    public static long prepare(NodeConfig config) {
-        return new NodeRepair(config, new NodeParts(config)).rebuild();
+    private final NodeConfig config;
+    private final NodeParts parts;
+    private final Rebuild rebuild;
+    private final List<String> problems = new ArrayList<>();
+
+    NodeRebuild(NodeConfig config) {
+        this.config = config;
+        this.parts = new NodeParts(config);
+        this.rebuild = new Rebuild(config.dataDirectory());
+    }
+
+    /** See {@link Node#rebuild}. */
+    long run() {
+        new NodeRepair(config, parts).repairBeforeRebuild();
+        EngineTrial.Found log =
+                parts.readLog()
+                        .filter(found -> found.history().isPresent())
+                        .orElseThrow(this::noLog);
+        try {
+            return fetch(log).orElseThrow(this::noState);
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "node " + config.self() + " could not be rebuilt: " + e.getMessage(), e);
+        }
+    }
+
+    private OptionalLong fetch(EngineTrial.Found log) throws IOException {
+        StorageProvider storages = Providers.storages().named(config.storage());
+        StorageContext context = downloadContext(log.firstEngine());
+        OptionalLong position = OptionalLong.empty();
+        try (Storage download = storages.open(context);
+                StateCopy copy =
+                        new StateCopy(
+                                config.cluster(),
+                                config.self(),
+                                wishOf(log),
+                                boot -> parts.connect(boot, log.firstEngine()))) {
+            SnapshotStore store = download.snapshots(Node.GROUP);
+            Optional<SnapshotInfo> state = copy.fetch(log.members(), store, problems::add);
+            if (state.isPresent()) {
+                position = OptionalLong.of(begin(store, state.get()));
+            } else if (copy.hasMetSilentPeer()) {
+                position =
+                        new OldPeers(config, log.history().orElseThrow(), log.members())
+                                .fetchState(rebuild, problems::add);
+            }
+        }
+        if (position.isPresent()) {
+            storages.destroy(context);
+            DurableFiles.deleteTree(context.directory());
+        }
+        return position;
+    }
+
+    private StorageContext downloadContext(String engine) {
+        return new StorageContext(
+                config.cluster(),
+                config.self(),
+                engine,
+                config.dataDirectory().resolve(DOWNLOAD_FOLDER),
+                config.storageContext(engine).settings());
+    }
+
+    /** A state from after the divergence spares the node the command at which it went wrong. */
+    private StateCopy.Wish wishOf(EngineTrial.Found log) {
+        long diverged =
+                new DivergenceMark(config.dataDirectory())
+                        .read()
+                        .map(mark -> mark.position())
+                        .orElse(0L);
+        long snapshot = log.snapshotPosition();
+        return new StateCopy.Wish(
+                log.history().orElseThrow(), snapshot, Math.max(snapshot + 1, diverged));
+    }
+
+    private long begin(SnapshotStore store, SnapshotInfo state) throws IOException {
+        try (InputStream in = store.open(state)) {
+            return rebuild.begin(
+                    out -> {
+                        in.transferTo(out);
+                        return state.position();
+                    });
+        }
+    }
+
+    private IllegalStateException noLog() {
+        return new IllegalStateException(
+                "node %s has no log in %s, which a rebuild would keep; replace it instead: quorate cluster replace %s"
+                        .formatted(config.self(), config.dataDirectory(), config.self()));
+    }
+
+    private IllegalStateException noState() {
+        return new IllegalStateException(
+                "no other member gives its state"
+                        + (problems.isEmpty()
+                                ? ": there is none"
+                                : "; " + String.join("; ", problems)));
     }
 }

@@ -54,10 +54,7 @@ public record NodeStop(ConsensusError error) {
     /** The error message, with recovery advice if the state has diverged. */
     public String message() {
         return error instanceof ConsensusError.Diverged
-                ? error.message()
-                        + ": 'quorate serve --rebuild', run "
-                        + RecoveryAdvice.AS_OWNER
-                        + ", gives it the state of another one"
+                ? error.message() + ": Node.rebuild gives the closed node the state of another one"
                 : error.message();
     }
 }

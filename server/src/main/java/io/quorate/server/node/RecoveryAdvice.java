@@ -26,7 +26,7 @@ public final class RecoveryAdvice {
      * Tells the operator which user should run a command. If root ran it and created files in a
      * node's folder, the node's service could no longer start.
      */
-    static final String AS_OWNER = "as the user who owns its data";
+    private static final String AS_OWNER = "as the user who owns its data";
 
     private final NodeConfig config;
     private final String serve;
@@ -71,6 +71,7 @@ public final class RecoveryAdvice {
                 isInStore(directory, damage)
                         ? "start the node with 'quorate serve --rebuild' and its usual options, "
                                 + AS_OWNER
+                                + ", or call Node.rebuild if it is embedded"
                         : "replace the node with 'quorate cluster replace'";
         return "a member tries to repair this when it starts; otherwise "
                 + advice

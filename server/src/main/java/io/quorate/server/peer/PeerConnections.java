@@ -7,7 +7,6 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
-import io.quorate.server.config.NodeConfig;
 import io.quorate.server.thread.Scheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,11 +60,6 @@ public final class PeerConnections implements AutoCloseable {
     }
 
     /** Opens a connection outside a pool. The other node answers its calls, and forwards none. */
-    public static KvConnection open(NodeConfig config, String address) {
-        return open(config.clients().asClient(), address);
-    }
-
-    /** Like {@link #open(NodeConfig, String)}, with credentials that are loaded already. */
     public static KvConnection open(KvSecurity own, String address) {
         return KvProtocol.all().named(KvProtocol.DEFAULT).connectionTo(address, own.forwarding());
     }

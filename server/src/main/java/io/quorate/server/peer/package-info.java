@@ -2,8 +2,7 @@
  * What a node knows about its peers, the {@code NodeInfo} message from which it learns that, and
  * its connections to their client ports.
  *
- * <p>{@link PeerExchange} asks the peers, and {@link PeerDirectory} keeps their answers. A node
- * that has not started finds them as {@link CurrentMembers}.
+ * <p>{@link PeerExchange} asks the peers, and {@link PeerDirectory} keeps their answers.
  */
 @NullMarked
 package io.quorate.server.peer;

@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -82,8 +81,8 @@ public final class NodeRepair {
     }
 
     /**
-     * Starts the node, after as many repairs as it takes. Blocks while a repair waits for peers, or
-     * the start waits for disk space.
+     * Runs the start of the node, and again while it fails for lack of disk space. Answers probes
+     * once the start is held up.
      */
     public <T> T start(Supplier<T> node) {
         StoreFolder store = new StoreFolder(config.dataDirectory());
@@ -96,26 +95,24 @@ public final class NodeRepair {
             probes.start();
         }
         try {
-            return SpaceWait.start(
-                    config.self(), () -> withRepairs(node, this::repair), probes::start);
+            return SpaceWait.start(config.self(), node, probes::start);
         } finally {
             probes.stop();
         }
     }
 
     /**
-     * Repairs the log and the snapshot, and then runs {@link Rebuild#prepare}, which fetches
-     * another member's state. This order ensures that the fetched state is not older than any
-     * snapshot that the repair has fetched.
+     * Repairs the log and the snapshot, before a {@link Rebuild} fetches another member's state. In
+     * this order, that state is not older than a snapshot that the repair has fetched.
      */
-    public long rebuild() {
+    public void repairBeforeRebuild() {
+        if (!isOn(config)
+                || !Files.isDirectory(
+                        config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER))) {
+            return;
+        }
         try {
-            if (isOn(config)
-                    && Files.isDirectory(
-                            config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER))) {
-                withRepairs(this::checkedFiles, this::repairBeforeRebuild);
-            }
-            return Rebuild.prepare(config);
+            RepairedStart.run(this::checkedFiles, Optional.of(this::repairWithoutState));
         } finally {
             probes.stop();
         }
@@ -126,23 +123,24 @@ public final class NodeRepair {
         return files();
     }
 
-    private void repairBeforeRebuild(ConsensusError.Corrupt damage) {
-        report.progress("has found: " + damage.message());
+    private void repairWithoutState(ConsensusError.Corrupt damage) {
+        onFound(damage);
         repairLog(damage, OptionalLong.empty());
         mark.set(damage);
     }
 
-    private <T> T withRepairs(Supplier<T> action, Consumer<ConsensusError.Corrupt> repair) {
-        Consumer<ConsensusError.Corrupt> withProbes =
-                damage -> {
-                    probes.start();
-                    repair.accept(damage);
-                };
-        return RepairedStart.run(action, Optional.of(withProbes).filter(any -> isOn(config)));
+    private void onFound(ConsensusError.Corrupt damage) {
+        probes.start();
+        report.progress("has found: " + damage.message());
     }
 
-    private void repair(ConsensusError.Corrupt damage) {
-        report.progress("has found: " + damage.message());
+    /**
+     * Repairs the damage that has ended a start. Blocks while it waits for peers.
+     *
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if that is impossible
+     */
+    public void repair(ConsensusError.Corrupt damage) {
+        onFound(damage);
         if (parts.isInStore(damage)) {
             if (config.members().size() == 1 && files().isUnused(report::repaired)) {
                 throw new ConsensusError.Corrupt(

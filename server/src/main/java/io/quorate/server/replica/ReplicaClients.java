@@ -6,7 +6,6 @@ import io.quorate.server.access.CallAudit;
 import io.quorate.server.access.Gate;
 import io.quorate.server.admin.AdminService;
 import io.quorate.server.admin.Backups;
-import io.quorate.server.admin.JoinPoints;
 import io.quorate.server.admin.StateSender;
 import io.quorate.server.audit.NodeAudit;
 import io.quorate.server.frontend.CallPaths;
@@ -16,6 +15,7 @@ import io.quorate.server.frontend.NativeMetering;
 import io.quorate.server.frontend.NodeCalls;
 import io.quorate.server.group.Consensus;
 import io.quorate.server.group.KvGroup;
+import io.quorate.server.legacy.StateRequests;
 import io.quorate.server.lifecycle.Services;
 import io.quorate.server.program.NewcomerCheck;
 import io.quorate.server.users.NodeAccess;
@@ -46,16 +46,7 @@ final class ReplicaClients {
         this.users =
                 services.add(new StoredUsers(group, state.versions, status.report, home.users()));
         this.gate = newGate(state.versions);
-        StateSender sender =
-                services.add(
-                        new StateSender(
-                                group.database(),
-                                consensus
-                                        .switchable()
-                                        .map(
-                                                engine ->
-                                                        new JoinPoints(
-                                                                engine, home.node().engines()))));
+        StateSender sender = services.add(new StateSender());
         this.backups = new Backups(home.config(), consensus, state.versions, group, sender);
         status.all.add(new RunningOperations(group.engine(), state.digests, backups));
         NewcomerCheck newcomers =
@@ -75,7 +66,11 @@ final class ReplicaClients {
                                 status.history,
                                 group.clientDatabase(),
                                 state.digests,
-                                sender,
+                                new StateRequests(
+                                        sender,
+                                        group.database(),
+                                        consensus.switchable(),
+                                        home.node().engines()),
                                 status.top),
                         status.dryRuns);
     }

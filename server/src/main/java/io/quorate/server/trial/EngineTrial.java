@@ -8,7 +8,9 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Settings;
+import io.quorate.api.SnapshotInfo;
 import io.quorate.api.StateMachine;
+import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.runtime.generation.Engines;
@@ -16,6 +18,7 @@ import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.server.peer.NoTransport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,8 +34,26 @@ public final class EngineTrial {
      * What a log says about its group.
      *
      * @param history the ID of its history, if it has one
+     * @param members those of the log, and those that the trial was given
      */
-    public record Found(Optional<String> history, List<Member> members) {}
+    public record Found(
+            Optional<String> history,
+            String firstEngine,
+            List<Member> members,
+            long snapshotPosition) {
+
+        /** What a storage says without its engine, which alone knows the members. */
+        public static Found in(StoredGroup stored, List<Member> members) {
+            Storage storage = stored.storage();
+            long snapshot =
+                    stored.enginesByLog().keySet().stream()
+                            .flatMap(log -> storage.snapshots(log).current().stream())
+                            .mapToLong(SnapshotInfo::position)
+                            .max()
+                            .orElse(0);
+            return new Found(HistoryStore.idIn(storage), stored.firstEngine(), members, snapshot);
+        }
+    }
 
     private EngineTrial() {}
 
@@ -91,8 +112,22 @@ public final class EngineTrial {
                         stored.firstEngine(),
                         engines)) {
             engine.start();
-            return new Found(
-                    HistoryStore.idIn(stored.storage()), engine.status().membership().members());
+            return Found.in(stored, merge(members, engine.status().membership().members()));
         }
+    }
+
+    /** Of members that share an ID or an address, the first counts. */
+    private static List<Member> merge(List<Member> first, List<Member> second) {
+        List<Member> all = new ArrayList<>(first);
+        for (Member member : second) {
+            if (first.stream()
+                    .noneMatch(
+                            known ->
+                                    known.id().equals(member.id())
+                                            || known.address().equals(member.address()))) {
+                all.add(member);
+            }
+        }
+        return List.copyOf(all);
     }
 }

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.api.support.DurableFiles;
+import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
@@ -18,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -126,7 +129,7 @@ class DivergenceTest {
                         refusal ->
                                 assertThat(refusal.error())
                                         .isInstanceOf(ConsensusError.Diverged.class));
-        Rebuild.prepare(nodes.config(erring));
+        Node.rebuild(nodes.config(erring));
         nodes.start(erring);
     }
 
@@ -206,11 +209,68 @@ class DivergenceTest {
         TestNodes nodes = TestNodes.replicated(directory, 3);
         nodes.close();
 
-        assertThatThrownBy(() -> Rebuild.prepare(nodes.config(1)))
+        assertThatThrownBy(() -> Node.rebuild(nodes.config(1)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("no other member gives its state")
                 .hasMessageContaining("node 2 at")
                 .hasMessageContaining("node 3 at");
+    }
+
+    /** The diverged node is asked first, and the third one gives its state without a quorum. */
+    @Test
+    void noStateIsTakenFromADivergedPeer() throws Exception {
+        try (TestNodes nodes =
+                        TestNodes.replicated(
+                                directory,
+                                3,
+                                "consensus.engine=raft",
+                                "consensus.storage=wal",
+                                "kv.store=flipping-rocksdb",
+                                "kv.digest_interval=20");
+                KvClient client =
+                        namespace.client(nodes.address(1), nodes.address(2), nodes.address(3))) {
+            KvReplica first = namespace.replica(nodes, 1);
+            FlippingKvStoreProvider.ERRING.add(nodes.config(1).dataDirectory().toString());
+            put(client, FlippingKvStoreProvider.KEY, "precious");
+            TestNodes.await(FlippingKvStoreProvider.ERRING::isEmpty);
+            nodes.stop(3);
+            put(client, "newer", "than the log of node 3");
+            long wrong = first.engine().snapshot().toCompletableFuture().join();
+            nodes.start(3);
+            for (int i = 0; first.divergence().divergence().isEmpty(); i++) {
+                put(client, "k" + i % 50, "v" + i);
+            }
+            nodes.stop(3);
+            nodes.stop(2);
+
+            assertThatThrownBy(() -> Node.rebuild(nodes.config(3)))
+                    .hasMessageContaining("node 1: ")
+                    .hasMessageContaining("its own state has diverged");
+
+            nodes.start(2);
+            assertThat(Node.rebuild(nodes.config(3))).isGreaterThan(wrong);
+            nodes.start(3);
+            assertThat(nodes.config(3).dataDirectory().resolve("rebuild-download")).doesNotExist();
+            nodes.stop(1);
+            Node.rebuild(nodes.config(1));
+            nodes.start(1);
+            assertThatItIsLikeTheOthers(nodes, 3, client);
+            assertThatItIsLikeTheOthers(nodes, 1, client);
+        }
+    }
+
+    @Test
+    void aRemovedNodeGetsNoState() throws Exception {
+        try (TestNodes nodes =
+                        TestNodes.ledByFirst(
+                                directory, 3, "consensus.engine=raft", "server.admin=local");
+                KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))))) {
+            nodes.stop(3);
+            admin.remove(NodeId.of(3), OptionalLong.empty(), true);
+
+            assertThatThrownBy(() -> Node.rebuild(nodes.config(3)))
+                    .hasMessageContaining("no other member gives its state");
+        }
     }
 
     /** A state does not replace the votes in a log. */
@@ -222,6 +282,7 @@ class DivergenceTest {
                         3,
                         "consensus.engine=raft",
                         "consensus.storage=wal",
+                        "storage.wal.repair=false",
                         "kv.store=rocksdb")) {
             int damaged = nodes.follower();
             nodes.stop(damaged);
@@ -230,7 +291,7 @@ class DivergenceTest {
             byte[] bytes = Files.readAllBytes(note);
             bytes[30] ^= 1;
             Files.write(note, bytes);
-            assertThatThrownBy(() -> Rebuild.prepare(nodes.config(damaged)))
+            assertThatThrownBy(() -> Node.rebuild(nodes.config(damaged)))
                     .isInstanceOfSatisfying(
                             ConsensusException.class,
                             refusal ->

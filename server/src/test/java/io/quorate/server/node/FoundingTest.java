@@ -12,7 +12,6 @@ import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.v1.ConcernStatus;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.digest.Rebuild;
 import io.quorate.server.history.FoundingFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -121,8 +120,8 @@ class FoundingTest {
             await(() -> nodes.leader() > 0);
             int leader = nodes.leader();
 
-            assertThatThrownBy(() -> Rebuild.prepare(nodes.config(1)))
-                    .hasMessageContaining("another history");
+            assertThatThrownBy(() -> Node.rebuild(nodes.config(1)))
+                    .hasMessageContaining("does not belong to the history " + first.get());
             try (KvClient asFirst = at(nodes, leader, KvSecurity.NONE.withHistory(first));
                     KvClient client = at(nodes, nodes.follower(), KvSecurity.NONE)) {
                 client.now().put("default", KEY, Bytes.utf8("forwarded"));

@@ -217,7 +217,7 @@ class RepairTest {
             nodes.stop(id);
 
             flip(snapshot(id), value(1));
-            NodeRebuild.prepare(nodes.config(id));
+            Node.rebuild(nodes.config(id));
             flip(snapshot(id), value(1));
 
             assertHasAllKeys(nodes.start(id));

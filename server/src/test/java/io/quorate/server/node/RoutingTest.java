@@ -99,7 +99,8 @@ class RoutingTest {
                         "server.users=" + users,
                         "server.node_token_file=" + tokenFile)) {
             KvConnection leader =
-                    PeerConnections.open(nodes.node(2).config(), nodes.address(1, "grpc"));
+                    PeerConnections.open(
+                            nodes.node(2).config().clients().asClient(), nodes.address(1, "grpc"));
             try {
                 WriteRequest.Builder put = WriteRequest.newBuilder();
                 put.getPutBuilder().setColumnFamily("default").setKey(ByteString.copyFromUtf8("k"));

@@ -118,6 +118,6 @@ class StoppedNodeTest {
                 .isFalse();
         NodeStop diverged = new NodeStop(new ConsensusError.Diverged(7, Bytes.EMPTY, Bytes.EMPTY));
         assertThat(diverged.restartHelps()).isFalse();
-        assertThat(diverged.message()).contains("quorate serve --rebuild", "the user who owns");
+        assertThat(diverged.message()).contains("Node.rebuild").doesNotContain("--rebuild");
     }
 }

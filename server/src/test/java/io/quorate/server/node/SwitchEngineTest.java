@@ -19,7 +19,6 @@ import io.quorate.kv.client.KvSession;
 import io.quorate.kv.client.KvTransaction;
 import io.quorate.kv.client.KvWatch;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.server.digest.Rebuild;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -280,7 +279,7 @@ class SwitchEngineTest {
         nodes.stop(rebuilt);
         put("after");
 
-        Rebuild.prepare(nodes.config(rebuilt));
+        Node.rebuild(nodes.config(rebuilt));
         nodes.start(rebuilt);
 
         put("at last");

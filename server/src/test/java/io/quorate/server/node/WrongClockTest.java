@@ -8,10 +8,8 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.client.KvClient;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.disk.DiskMonitor;
 import io.quorate.server.lifecycle.Container;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.repair.NodeRepair;
 import io.quorate.server.replica.OpenNamespaces;
 import io.quorate.server.thread.Scheduler;
 import io.quorate.server.thread.ThreadScheduler;
@@ -105,14 +103,9 @@ class WrongClockTest {
 
     /** As {@link Node#start}, which always takes the machine's clock. */
     private static Container start(NodeConfig config, Duration error) {
-        NodeParts parts = new NodeParts(config);
-        NodeRepair repair = new NodeRepair(config, parts);
-        Scheduler scheduler = new WrongScheduler(new ThreadScheduler(), error);
-        DiskMonitor disk = new DiskMonitor(config, scheduler);
-        Container node =
-                new Container(config, List.of(scheduler, repair, repair.probes(), parts, disk));
-        repair.start(() -> node.start(DefaultReplica.Joined.class));
-        return node;
+        return new NodeHost(config, true, () -> new WrongScheduler(new ThreadScheduler(), error))
+                .start()
+                .container();
     }
 
     private record WrongScheduler(ThreadScheduler right, Duration error)

@@ -1,4 +1,4 @@
-package io.quorate.server.peer;
+package io.quorate.server.legacy;
 
 import io.quorate.api.Member;
 import io.quorate.kv.protocol.KvConnection;
@@ -8,6 +8,7 @@ import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.peer.PeerConnections;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -26,13 +27,13 @@ import org.slf4j.LoggerFactory;
  * The other members of a cluster, for a node that has not started yet. It asks the nodes that it
  * knows, and then those that they list. The node that has committed most says who is a member.
  */
-public final class CurrentMembers {
+final class CurrentMembers {
 
     private static final Logger LOG = LoggerFactory.getLogger(CurrentMembers.class);
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** An address at which a node may serve clients. */
-    public record Endpoint(int node, String address) {}
+    record Endpoint(int node, String address) {}
 
     private final NodeConfig config;
     private final KvSecurity own;
@@ -44,19 +45,11 @@ public final class CurrentMembers {
         this.own = own;
     }
 
-    /** Begins with the members in the config. */
-    public static CurrentMembers ask(NodeConfig config) {
-        return ask(config, config.clients().asClient(), List.of());
-    }
-
-    /**
-     * Begins with the members in the config, and those that are {@code stored} in the node's log.
-     */
-    public static CurrentMembers ask(NodeConfig config, KvSecurity own, List<Member> stored) {
+    static CurrentMembers ask(NodeConfig config, KvSecurity own, List<Member> known) {
         CurrentMembers members = new CurrentMembers(config, own);
         List<Endpoint> next =
                 members.unasked(
-                        Stream.concat(config.members().stream(), stored.stream())
+                        known.stream()
                                 .map(
                                         member ->
                                                 new Endpoint(
@@ -70,12 +63,12 @@ public final class CurrentMembers {
     }
 
     /** The replies of the members that have answered in time. */
-    public List<StatusReply> statuses() {
+    List<StatusReply> statuses() {
         return replies.values().stream().filter(reply -> isMember(reply.getNode())).toList();
     }
 
     /** The members' addresses; all known ones if no node has answered. */
-    public List<Endpoint> endpoints() {
+    List<Endpoint> endpoints() {
         return asked.stream().filter(endpoint -> isMember(endpoint.node())).toList();
     }
 

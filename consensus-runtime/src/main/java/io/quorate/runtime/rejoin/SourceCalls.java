@@ -14,8 +14,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Asks the leader for a join point, and for its state. Stages fail with {@link NotReceived}. */
-record LeaderCalls(NodeId leader, String history, PeerCalls calls, Lanes lanes) {
+/**
+ * Asks the leader for a join point and its state, or any member for a state alone. Stages fail with
+ * {@link NotReceived}.
+ */
+record SourceCalls(NodeId peer, String history, PeerCalls calls, Lanes lanes) {
 
     /** The leader writes a snapshot before it answers. */
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(10);
@@ -40,11 +43,19 @@ record LeaderCalls(NodeId leader, String history, PeerCalls calls, Lanes lanes) 
 
     private CompletionStage<Offer> newOffer() {
         CompletableFuture<Bytes> point =
-                calls.call(
-                        leader, RejoinMessages.JOIN_POINT, Bytes.utf8(history), SNAPSHOT_TIMEOUT);
+                calls.call(peer, RejoinMessages.JOIN_POINT, Bytes.utf8(history), SNAPSHOT_TIMEOUT);
         watch(point);
         return point.thenApply(JoinPoint::decode)
                 .thenCompose(this::offerOf)
+                .exceptionallyCompose(this::notReceived);
+    }
+
+    /** The size and the checksum of a snapshot for a {@link StateCopy}. */
+    CompletionStage<SnapshotInfo> stateOffer(RejoinMessages.State request) {
+        CompletableFuture<Bytes> position =
+                calls.call(peer, RejoinMessages.STATE, request.encode(), SNAPSHOT_TIMEOUT);
+        watch(position);
+        return position.thenCompose(answer -> streamAt(Fields.read(answer, in -> in.readLong())))
                 .exceptionallyCompose(this::notReceived);
     }
 
@@ -67,16 +78,19 @@ record LeaderCalls(NodeId leader, String history, PeerCalls calls, Lanes lanes) 
                 });
     }
 
-    /** Asks again while the leader exports a checkpoint. */
     private CompletionStage<Offer> offerOf(JoinPoint point) {
-        return ask(RejoinMessages.OFFER, new Chunk(point.snapshot().position(), 0).encode())
+        return streamAt(point.snapshot().position()).thenApply(stream -> new Offer(point, stream));
+    }
+
+    /** Asks again while the leader exports a checkpoint. */
+    private CompletionStage<SnapshotInfo> streamAt(long position) {
+        return ask(RejoinMessages.OFFER, new Chunk(position, 0).encode())
                 .thenApply(answer -> Fields.read(answer, Fields::snapshot))
                 .thenCompose(
                         stream ->
                                 stream.isPresent()
-                                        ? CompletableFuture.completedStage(
-                                                new Offer(point, stream.get()))
-                                        : pause().thenCompose(over -> offerOf(point)));
+                                        ? CompletableFuture.completedStage(stream.get())
+                                        : pause().thenCompose(over -> streamAt(position)));
     }
 
     private CompletionStage<Void> pause() {
@@ -86,10 +100,10 @@ record LeaderCalls(NodeId leader, String history, PeerCalls calls, Lanes lanes) 
     }
 
     private CompletionStage<Bytes> ask(String topic, Bytes request) {
-        return calls.call(leader, topic, request, RejoinMessages.ANSWER_TIMEOUT);
+        return calls.call(peer, topic, request, RejoinMessages.ANSWER_TIMEOUT);
     }
 
-    private CompletionStage<Offer> notReceived(Throwable failure) {
-        return CompletableFuture.failedStage(NotReceived.from(leader, failure));
+    private <T> CompletionStage<T> notReceived(Throwable failure) {
+        return CompletableFuture.failedStage(NotReceived.from(peer, failure));
     }
 }

@@ -1,0 +1,151 @@
+package io.quorate.server.legacy;
+
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.Member;
+import io.quorate.api.ReservedGroups;
+import io.quorate.api.Storage;
+import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvSecurity;
+import io.quorate.kv.v1.MemberStatus;
+import io.quorate.kv.v1.StatusReply;
+import io.quorate.runtime.generation.JoinPoint;
+import io.quorate.runtime.history.HistoryStore;
+import io.quorate.runtime.rejoin.RejoinHost;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.digest.Rebuild;
+import io.quorate.server.peer.PeerConnections;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Fetches a state for a stopped node from the client ports of its peers. */
+public final class OldPeers {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OldPeers.class);
+    private static final long RETRY_MILLIS = 2_000;
+
+    private final NodeConfig config;
+    private final String history;
+    private final List<Member> members;
+    private final KvSecurity own;
+
+    /**
+     * @param history the ID of the node's history; peers of another one refuse its calls
+     * @param members those to ask first
+     */
+    public OldPeers(NodeConfig config, String history, List<Member> members) {
+        this.config = config;
+        this.history = history;
+        this.members = members;
+        this.own = config.clients().asClient().withHistory(Optional.of(history));
+    }
+
+    /**
+     * Gives a rebuild the state of the first member that has one to give.
+     *
+     * @return its position; empty if none has
+     */
+    public OptionalLong fetchState(Rebuild rebuild, Consumer<String> problems) throws IOException {
+        for (CurrentMembers.Endpoint member :
+                CurrentMembers.ask(config, own, members).endpoints()) {
+            try (StateReceiver receiver = request(member.address(), 0)) {
+                return OptionalLong.of(rebuild.begin(receiver::copyTo));
+            } catch (KvFailure e) {
+                problems.accept(
+                        "node %d at %s: %s"
+                                .formatted(member.node(), member.address(), e.getMessage()));
+            }
+        }
+        return OptionalLong.empty();
+    }
+
+    /**
+     * As {@link RejoinHost#rejoinThroughOldPeers}. Retries for as long as the node is a learner.
+     */
+    public boolean rejoin(RejoinHost folder, boolean hasData) {
+        try {
+            while (true) {
+                List<StatusReply> statuses = CurrentMembers.ask(config, own, members).statuses();
+                if (statuses.stream().noneMatch(this::listsAsLearner)) {
+                    return false;
+                }
+                if (tryToRejoin(leaderIn(statuses), folder, hasData)) {
+                    return true;
+                }
+                Thread.sleep(RETRY_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ConsensusException(new ConsensusError.Closed(), e);
+        } catch (IOException e) {
+            throw new ConsensusException(
+                    new ConsensusError.StorageFailed(
+                            "node " + config.self() + " cannot join again: " + e),
+                    e);
+        }
+    }
+
+    private boolean listsAsLearner(StatusReply status) {
+        return member(status, config.self().value()).filter(self -> !self.getVotes()).isPresent();
+    }
+
+    private static Optional<MemberStatus> member(StatusReply status, int node) {
+        return status.getMembersList().stream().filter(each -> each.getNode() == node).findFirst();
+    }
+
+    private static Optional<String> leaderIn(List<StatusReply> statuses) {
+        return statuses.stream()
+                .sorted(Comparator.comparingLong(StatusReply::getEpoch).reversed())
+                .flatMap(status -> member(status, status.getLeader()).stream())
+                .map(MemberStatus::getClientAddress)
+                .filter(address -> !address.isEmpty())
+                .findFirst();
+    }
+
+    private boolean tryToRejoin(Optional<String> leader, RejoinHost folder, boolean hasData)
+            throws IOException {
+        if (leader.isEmpty()) {
+            LOG.warn("node {} waits for a leader, to join again", config.self());
+            return false;
+        }
+        try (StateReceiver receiver = request(leader.get(), config.self().value())) {
+            JoinPoint point = receiver.joinPoint();
+            folder.clear(hasData);
+            write(point, receiver, folder);
+            LOG.info(
+                    "node {} joins again from the snapshot at position {}, from the client port {}",
+                    config.self(),
+                    point.snapshot().position(),
+                    leader.get());
+            return true;
+        } catch (KvFailure e) {
+            LOG.warn(
+                    "node {} waits for a snapshot from {}, to join again: {}",
+                    config.self(),
+                    leader.get(),
+                    e.getMessage());
+            return false;
+        }
+    }
+
+    private void write(JoinPoint point, StateReceiver state, RejoinHost folder) throws IOException {
+        try (Storage storage = folder.openStorage(point.generation().origin())) {
+            HistoryStore.reserveFor(history, storage);
+            point.writeTo(storage, ReservedGroups.SERVER_STATE, folder.engines(), state::copyTo);
+        } catch (KvFailure e) {
+            // Or the next attempt would set this storage aside like the old one.
+            folder.clear(false);
+            throw e;
+        }
+    }
+
+    private StateReceiver request(String address, int learner) {
+        return new StateReceiver(PeerConnections.open(own, address), learner);
+    }
+}
