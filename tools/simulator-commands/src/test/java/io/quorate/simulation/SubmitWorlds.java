@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -122,8 +123,8 @@ public final class SubmitWorlds {
         public void close() {}
     }
 
-    /** The outcome of one world, and the number of results that its clients received. */
-    record Run(SimReport report, int results) {}
+    /** The outcome of one world, the number of results that its clients received, and what its feeds have met. */
+record Run(SimReport report, int results, Set<String> feedCases) {}
 
     private SubmitWorlds() {}
 
@@ -149,7 +150,7 @@ public final class SubmitWorlds {
                                 .comparing(chain -> chain.hash);
         Simulation<?> simulation = simulation(seed, random);
         try (SubmitWorld world = check.world(seed)) {
-            return new Run(simulation.running(() -> world).run(seed), world.results());
+            return new Run(simulation.running(() -> world).run(seed), world.results(), world.feedCases());
         }
     }
 }

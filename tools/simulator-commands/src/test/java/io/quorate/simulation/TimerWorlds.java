@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * Worlds of {@link SubmitWorlds} whose commands set and cancel timers. The state is one number,
@@ -189,8 +190,8 @@ public final class TimerWorlds {
         }
     }
 
-    /** The rule that one world has broken, and how often its replicas have fired a timer. */
-    record Run(Optional<String> failure, int fired) {}
+    /** The rule that one world has broken, how often its replicas have fired a timer, and what its feeds have met. */
+record Run(Optional<String> failure, int fired, Set<String> feedCases) {}
 
     private TimerWorlds() {}
 
@@ -215,7 +216,7 @@ public final class TimerWorlds {
                             .running(() -> new WithTimers(world, rules))
                             .run(seed)
                             .failure();
-            return new Run(rules.violation.or(() -> failure), rules.fired);
+            return new Run(rules.violation.or(() -> failure), rules.fired, world.feedCases());
         }
     }
 }

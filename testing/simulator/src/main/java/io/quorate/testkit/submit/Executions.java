@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,7 +35,17 @@ final class Executions {
      *
      * @param timer 0 for a command; the timers that share a position count from 1
      */
-    record Step(long position, int timer) {}
+    record Step(long position, int timer) implements Comparable<Step> {
+/** A step after all executions at a position. */
+static Step after(long position) {
+return new Step(position, Integer.MAX_VALUE);
+}
+
+@Override
+public int compareTo(Step other) {
+return position == other.position ? Integer.compare(timer, other.timer) : Long.compare(position, other.position);
+}
+}
 
     /** What a state machine has executed. */
     sealed interface Cause {
@@ -62,7 +74,7 @@ final class Executions {
 
     private final Commands commands;
     private final Consumer<String> violations;
-    private final Map<Step, Execution> firsts = new HashMap<>();
+    private final NavigableMap<Step, Execution> firsts = new TreeMap<>();
     private final Map<Step, StateFields> states = new HashMap<>();
     private final Map<Integer, Execution> byRequest = new HashMap<>();
     private final Set<Integer> refused = new HashSet<>();
@@ -181,7 +193,12 @@ final class Executions {
                 : "the timer '" + ((Cause.Timer) cause).name + "'";
     }
 
-    /** The longest delay of any timer so far, up to {@link #TIMER_MAX}. */
+    /** The first execution after a step. */
+Optional<Execution> after(Step step) {
+return Optional.ofNullable(firsts.higherEntry(step)).map(Map.Entry::getValue);
+}
+
+/** The longest delay of any timer so far, up to {@link #TIMER_MAX}. */
     Duration longestTimer() {
         return longestTimer;
     }

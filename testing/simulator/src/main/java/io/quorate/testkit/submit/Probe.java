@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.CanonicalState;
 import io.quorate.api.Decision;
 import io.quorate.api.DurableStateMachine;
+import io.quorate.api.FeedSource;
 import io.quorate.api.GroupContext;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
@@ -27,7 +28,10 @@ import org.jspecify.annotations.Nullable;
  * Wraps an application's state machine, and reports each command and timer that it applies to
  * {@link Executions}.
  */
-class Probe<S extends StateMachine> implements VersionedStateMachine {
+class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource {
+/** Small, so that slow readers lose their places. */
+private static final long FEED_BYTES = 8 << 10;
+
 
     /** Makes all calls of the state machine, with its skew. */
     final StateMachine calls;
@@ -161,7 +165,12 @@ class Probe<S extends StateMachine> implements VersionedStateMachine {
     }
 
     @Override
-    public int stateMachineVersion() {
+public long feedBytesMax() {
+return FEED_BYTES;
+}
+
+@Override
+public int stateMachineVersion() {
         return calls instanceof VersionedStateMachine own ? own.stateMachineVersion() : 0;
     }
 

@@ -2,6 +2,8 @@ package io.quorate.testkit.submit;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.Position;
+import io.quorate.api.Positioned;
 import io.quorate.testkit.sim.SimRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +28,7 @@ final class Requests {
     private int count;
     private int results;
     private long acknowledged;
+private Position latestPosition = Position.START;
 
     Requests(Commands commands, Executions executions, boolean usesKeys) {
         this.commands = commands;
@@ -72,7 +75,20 @@ final class Requests {
         acknowledged = Math.max(acknowledged, executions.onResult(request.number, result));
     }
 
-    void onError(Request request, ConsensusError error) {
+    /** The latest position that a client has got with a result. */
+Position latestPosition() {
+return latestPosition;
+}
+
+/** Returns false if the position lies before that of the command. */
+boolean onPosition(Request request, Positioned<Bytes> result) {
+if (result.position().isAfter(latestPosition)) {
+latestPosition = result.position();
+}
+return result.position().index() >= executions.onResult(request.number, result.value());
+}
+
+void onError(Request request, ConsensusError error) {
         boolean isUnknown =
                 error instanceof ConsensusError.Timeout
                         || error instanceof ConsensusError.LeadershipLost;

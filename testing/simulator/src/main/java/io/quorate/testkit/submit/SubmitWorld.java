@@ -17,6 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,9 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
     private final Commands commands;
     private final Executions executions;
     private final Requests requests;
+private final PositionCheck positions;
+private final FeedReaders<Executions.Step> feeds;
+private final Set<String> happened = new TreeSet<>();
     private final List<SubmittingProcess> processes = new ArrayList<>();
     private final List<Runnable> closers = new ArrayList<>();
     private @Nullable SimHost anyHost;
@@ -69,6 +74,8 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
         // would correctly be applied again.
         this.requests =
                 new Requests(commands, executions, clocks != Clocks.ALL_JUMP && !leapsToTimers);
+this.positions = new PositionCheck(executions, this::fail);
+this.feeds = new FeedReaders<>(positions, Executions.Step.after(0), happened::add);
     }
 
     private void fail(String rule) {
@@ -96,12 +103,9 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
         anyHost = host;
         Probe<?> probe = Probe.of(subject, host.id().value(), executions, null);
         EngineContext context = host.context(owned(probe), ENGINE_LIMITS);
-        SubmittingProcess process =
-                new SubmittingProcess(
-                        host,
-                        new ReplicaSessions(context, LIMITS, host.lanes(), () -> wallMillis(host)),
-                        requests);
-        processes.add(process);
+        ReplicaSessions sessions = new ReplicaSessions(context, LIMITS, host.lanes(), () -> wallMillis(host));
+SubmittingProcess process = new SubmittingProcess(host, sessions, requests, new PositionReader(host, sessions, requests, positions, feeds));
+processes.add(process);
         return process;
     }
 
@@ -158,7 +162,16 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
         return requests.results();
     }
 
-    /** Closes the application's state machines, and deletes the folders that they were given. */
+    /**
+ * The names of what the readers of the feed have met. Internal.
+ *
+ * @hidden
+ */
+public Set<String> feedCases() {
+return Set.copyOf(happened);
+}
+
+/** Closes the application's state machines, and deletes the folders that they were given. */
     @Override
     public void close() {
         closers.forEach(Runnable::run);

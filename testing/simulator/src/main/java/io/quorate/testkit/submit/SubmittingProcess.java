@@ -1,6 +1,8 @@
 package io.quorate.testkit.submit;
 
 import io.quorate.api.Burst;
+import io.quorate.api.Bytes;
+import java.util.concurrent.CompletionStage;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Membership;
@@ -27,20 +29,23 @@ final class SubmittingProcess implements SimServer.Instance {
     private static final int SUBMITS_AT_ONCE_MAX = 4;
     private static final double BURST_SHARE = 0.5;
     private static final double READ_SHARE = 0.2;
+private static final double POSITION_SHARE = 0.2;
 
     private final SimHost host;
     private final ReplicaSessions sessions;
     private final Requests requests;
-    private final SimRandom random;
+    private final PositionReader reader;
+private final SimRandom random;
     private final AtomicInteger highestApplied = new AtomicInteger();
     private @Nullable ConsensusEngine engine;
     private int pending;
     private boolean isSatisfied;
 
-    SubmittingProcess(SimHost host, ReplicaSessions sessions, Requests requests) {
+    SubmittingProcess(SimHost host, ReplicaSessions sessions, Requests requests, PositionReader reader) {
         this.host = host;
         this.sessions = sessions;
         this.requests = requests;
+this.reader = reader;
         this.random = host.random("client");
     }
 
@@ -61,6 +66,7 @@ final class SubmittingProcess implements SimServer.Instance {
             return;
         }
         host.after(random.exponential(THINK_NANOS), this::act);
+reader.act();
         if (host.haveFaultsStopped()) {
             if (pending == 0 && !isExcused()) {
                 submit();
@@ -87,7 +93,7 @@ final class SubmittingProcess implements SimServer.Instance {
         }
         boolean isLast = host.haveFaultsStopped();
         pending++;
-        sessions.submit(request.key(), request.command())
+        (isLast || random.chance(POSITION_SHARE) ? submitWithPosition(request) : sessions.submit(request.key(), request.command()))
                 .whenComplete(
                         (result, failure) -> {
                             pending--;
@@ -103,7 +109,16 @@ final class SubmittingProcess implements SimServer.Instance {
                         });
     }
 
-    private void read() {
+    private CompletionStage<Bytes> submitWithPosition(Requests.Request request) {
+return sessions.submitWithPosition(request.key(), request.command()).thenApply(result -> {
+if (!requests.onPosition(request, result)) {
+host.fail("request " + request.number() + " has the early position " + result.position());
+}
+return result.value();
+});
+}
+
+private void read() {
         long floor = requests.acknowledged();
         pending++;
         sessions.read(ReadMode.LINEARIZABLE)
@@ -142,12 +157,12 @@ final class SubmittingProcess implements SimServer.Instance {
      * done, is dead, or is not a member.
      */
     Optional<String> pendingGoal(Membership members) {
-        boolean isDone = (isSatisfied || isExcused()) && pending == 0;
-        return host.isDead() || isDone || !members.contains(host.id())
+        boolean isDone = (isSatisfied || isExcused()) && pending == 0 && reader.isDone();
+return host.isDead() || isDone || !members.contains(host.id())
                 ? Optional.empty()
                 : Optional.of(
                         "a submit succeeds at node "
                                 + host.id()
-                                + ", and all its requests complete");
+                                + ", all its requests complete, and its feed catches up");
     }
 }

@@ -6,6 +6,7 @@
  * <ul>
  *   <li>A world: {@link SubmitWorld}, {@code SubmittingProcess}, {@code Commands}.
  *   <li>Watching the state machine: {@code Subject}, {@code Probe}, {@code Executions}.
+ *   <li>Positions and the feed: {@code PositionReader}, {@code FeedReaders}, {@code PositionCheck}.
  *   <li>Checks: {@code Requests}, {@code SnapshotCheck}, {@code StateFields}.
  * </ul>
  */

@@ -36,7 +36,8 @@ final class GroupWorld implements SimServer {
     /** The life of each group that a node may store. Like the plans, this survives crashes. */
     private final Map<NodeId, Map<Integer, GroupPlan>> stored = new TreeMap<>();
 
-    private final Map<String, Integer> counts = new TreeMap<>();
+    private final List<LedgerPositions> lives = new ArrayList<>();
+private final Map<String, Integer> counts = new TreeMap<>();
     private long nextChangeMillis = CHANGE_MILLIS;
     private boolean isAsking;
 
@@ -87,11 +88,15 @@ final class GroupWorld implements SimServer {
     private GroupPlan newLife(int number, List<Member> founders, SimHost host) {
         count("lives");
         String name = "group " + number + " in life " + counts.get("lives");
-        return new GroupPlan(
-                number,
-                ENGINES.get(number % ENGINES.size()),
-                founders,
-                new Ledger(name, host::fail));
+        Ledger ledger = new Ledger(name, host::fail);
+LedgerPositions positions = new LedgerPositions(ledger, host::fail, this::count);
+lives.add(positions);
+return new GroupPlan(number, ENGINES.get(number % ENGINES.size()), founders, ledger, positions);
+}
+
+/** The positions of any life of any group. */
+LedgerPositions anyPositions(SimRandom drawn) {
+return lives.get(drawn.below(lives.size()));
     }
 
     /** Plans the next change, if one is due. */

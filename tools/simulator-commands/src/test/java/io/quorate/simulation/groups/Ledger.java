@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import io.quorate.api.FeedSource;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -39,7 +41,12 @@ public final class Ledger {
         return Bytes.utf8(name + ": " + ++created + " ".repeat(padding));
     }
 
-    public int size() {
+    /** The command with this number, from 1 up; empty if there is none. */
+Optional<Bytes> command(int number) {
+return number > commands.size() ? Optional.empty() : Optional.of(Bytes.utf8(commands.get(number - 1)));
+}
+
+public int size() {
         return commands.size();
     }
 
@@ -83,7 +90,7 @@ public final class Ledger {
     }
 
     /** A replica's state: the number of commands, which is also the result of each. */
-    public final class State extends TypedStateMachine<String, Long> {
+    public final class State extends TypedStateMachine<String, Long> implements FeedSource {
         private final BooleanSupplier mayBeOutdated;
         private int count;
 
@@ -92,7 +99,13 @@ public final class Ledger {
             this.mayBeOutdated = mayBeOutdated;
         }
 
-        /** Whether the replica belongs to the life that its node takes it for. */
+        /** Small, so that slow readers lose their places. */
+@Override
+public long feedBytesMax() {
+return 8 << 10;
+}
+
+/** Whether the replica belongs to the life that its node takes it for. */
         boolean isCertain() {
             return !mayBeOutdated.getAsBoolean();
         }

@@ -13,6 +13,9 @@ import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import io.quorate.api.Positioned;
+import io.quorate.testkit.submit.FeedReaders;
 
 /**
  * Uses one open replica, with pauses in which the group may sleep. Group 1 is busy, to fill the
@@ -32,7 +35,8 @@ final class ReplicaClient {
     private final Ledger.State state;
     private final NodeTransport transport;
     private final SimRandom random;
-    private int pending;
+    private FeedReaders<Integer>.Reader reader;
+private int pending;
     private boolean hasLastWrite;
 
     ReplicaClient(
@@ -77,7 +81,8 @@ final class ReplicaClient {
         if (!state.isCertain()) {
             return;
         }
-        hasLastWrite &= world.isAsking();
+        follow();
+hasLastWrite &= world.isAsking();
         if (world.isAsking() && !hasLastWrite && pending == 0) {
             write();
         } else if (!host.haveFaultsStopped()
@@ -89,11 +94,23 @@ final class ReplicaClient {
         }
     }
 
-    private void request(int drawn) {
+    private void follow() {
+if (reader == null || reader.hasFailed() || (!host.haveFaultsStopped() && random.chance(0.02))) {
+if (reader != null) {
+reader.cancel();
+}
+reader = plan.positions.readers().follow(host, group.sessions(), state::count, random);
+}
+}
+
+private void request(int drawn) {
         if (drawn < 20) {
             write();
-        } else if (drawn < 28) {
-            read(ReadMode.LEASE);
+        } else if (drawn < 23) {
+readAt(plan.positions);
+readAt(world.anyPositions(random));
+} else if (drawn < 28) {
+read(ReadMode.LEASE);
         } else if (drawn < 32) {
             read(ReadMode.LINEARIZABLE);
         } else if (drawn < 37) {
@@ -112,8 +129,7 @@ final class ReplicaClient {
     private void write() {
         Bytes command = plan.ledger.newCommand(plan.number == BUSY_GROUP ? random.below(1_900) : 0);
         pending++;
-        group.sessions()
-                .submit(null, command)
+        (random.chance(0.3) ? submitWithPosition(command) : group.sessions().submit(null, command))
                 .whenComplete(
                         (result, failure) -> {
                             pending--;
@@ -125,7 +141,38 @@ final class ReplicaClient {
                         });
     }
 
-    private void read(ReadMode mode) {
+    private CompletionStage<Bytes> submitWithPosition(Bytes command) {
+return group.sessions().submitWithPosition(null, command).thenApply(result -> {
+plan.positions.onWritten(state.decodeResult(result.value()).intValue(), result.position());
+return result.value();
+});
+}
+
+/** Reads at the latest position of a life, which only a replica of that life may accept. */
+private void readAt(LedgerPositions life) {
+Positioned<Integer> latest = life.latest();
+if (latest.value() == 0) {
+return;
+}
+boolean isOwn = life.equals(plan.positions);
+ReplicaRuntime.Positions positions = group.sessions().positions();
+pending++;
+positions.await(latest.position()).thenAccept(result -> {
+pending--;
+boolean isReady = result instanceof ReadResult.Ready;
+boolean isForeign = result instanceof ReadResult.Refused refused && refused.error() instanceof ConsensusError.Mismatch;
+if (isOwn ? isForeign : isReady) {
+host.fail("node " + host.id() + " mistakes the life of a position, in group " + plan.number);
+} else if (isReady) {
+world.count("reads at positions");
+plan.ledger.onRead(host.id(), latest.value(), state.count());
+} else if (isForeign) {
+world.count("foreign positions");
+}
+});
+}
+
+private void read(ReadMode mode) {
         int floor = plan.ledger.observed();
         pending++;
         group.sessions()
@@ -172,7 +219,10 @@ final class ReplicaClient {
         if (pending > 0 || (world.isAsking() && !hasLastWrite)) {
             return Optional.of("serves a write: " + group.engine().explain());
         }
-        return isLed && group.isAsleep() && state.count() == plan.ledger.size()
+        if (reader != null && !reader.hasPassed(plan.positions.latest().position())) {
+return Optional.of("has the latest command in its feed");
+}
+return isLed && group.isAsleep() && state.count() == plan.ledger.size()
                 ? Optional.empty()
                 : Optional.of(
                         "sleeps with a leader and "
