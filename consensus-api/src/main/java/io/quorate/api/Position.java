@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,7 +37,7 @@ public record Position(long history, long index) {
      */
     public static Position parse(String text) {
         Matcher parts = TEXT.matcher(text);
-        if (!parts.matches()) {
+        if (!parts.matches() || new BigInteger(parts.group(2)).bitLength() >= Long.SIZE) {
             throw new IllegalArgumentException(
                     quote(text) + " is not a position, such as 5f3a9c0e12ab77d1-1042");
         }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Holds that expire, in any version. Only version 2 knows the command {@code new}. */
-final class Holds extends TypedStateMachine<String, String> {
+class Holds extends TypedStateMachine<String, String> {
 
     /** The expired holds, each with its position and time, and the commands {@code new}. */
     final List<String> events = new CopyOnWriteArrayList<>();

@@ -82,7 +82,7 @@ final class ReplicatedContext implements GroupContext {
         this.rows = rows;
         this.timeMillis = timeMillis;
         this.timers = new TimerTable(rows);
-        this.feed = code.get(() -> new Feed(state));
+        this.feed = code.get(() -> Feed.of(state));
     }
 
     // ---- for any thread ----

@@ -23,7 +23,8 @@ class ConfigsFuzzTest extends CombinedTarget {
                         'a', ApiParsers.addresses(),
                         'v', ApiParsers.settingValues(),
                         'q', ApiParsers.quorumRules(),
-                        'e', OptionParsers.endpoints(),
+                        'p', ApiParsers.places(),
+'e', OptionParsers.endpoints(),
                         't', OptionParsers.times()));
     }
 
