@@ -1,47 +1,47 @@
 package io.quorate.it;
 
 import static io.quorate.it.NodeCluster.join;
+import static io.quorate.it.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.Codec;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.FeedEvent;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.FeedSource;
+import io.quorate.api.PlaceGoneException;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
+import io.quorate.api.Replica;
+import io.quorate.api.StateMachine;
+import io.quorate.api.TypedFeed;
 import io.quorate.api.TypedReplica;
 import io.quorate.it.ReplicaGroup.Journal;
-import static io.quorate.it.Polling.await;
-import static org.assertj.core.api.Assertions.catchThrowable;
+import io.quorate.runtime.restore.Backups;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.EnumSource;
-import io.quorate.runtime.restore.Backups;
-import io.quorate.api.Bytes;
-import io.quorate.api.Codec;
-import io.quorate.api.FeedEvent;
-import io.quorate.api.PlaceGoneException;
-import io.quorate.api.Replica;
-import io.quorate.api.StateMachine;
-import io.quorate.api.TypedFeed;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Positions and the feed, on real replicas. */
@@ -113,12 +113,14 @@ class FeedTest {
 
     @ParameterizedTest
     @EnumSource(DiskLetters.class)
-    void aReaderOfAStateOnDiskBeginsAgainWithoutAGapWhileCommandsGoOn(DiskLetters kind) throws Exception {
+    void aReaderOfAStateOnDiskBeginsAgainWithoutAGapWhileCommandsGoOn(DiskLetters kind)
+            throws Exception {
         Map<Path, StateMachine> states = new HashMap<>();
-        DiskGroup.Opener opener = database -> {
-            states.put(database, withFeed(kind, database));
-            return states.get(database);
-        };
+        DiskGroup.Opener opener =
+                database -> {
+                    states.put(database, withFeed(kind, database));
+                    return states.get(database);
+                };
         try (DiskGroup group = new DiskGroup(folder, "raft", kind == DiskLetters.ROCKSDB, opener)) {
             group.start(1, 2, 3);
             Position first = join(group.replica(3).submitWithPosition(Bytes.utf8("a"))).position();
@@ -127,26 +129,49 @@ class FeedTest {
             group.start(3);
             Replica replica = group.replica(3);
             StateMachine state = states.get(group.database(3));
-            assertThat(join(replica.readAt(second, () -> DiskLetters.textOf(state))).value()).isEqualTo("ab");
-            assertThat(FeedReader.of(replica.feed(FeedPlace.after(first))).awaitFailure()).isInstanceOf(PlaceGoneException.class);
+            assertThat(join(replica.readAt(second, () -> DiskLetters.textOf(state))).value())
+                    .isEqualTo("ab");
+            assertThat(FeedReader.of(replica.feed(FeedPlace.after(first))).awaitFailure())
+                    .isInstanceOf(PlaceGoneException.class);
 
-            CompletableFuture<?> load = CompletableFuture.runAsync(() -> IntStream.range(0, 60).forEach(i -> group.submit(1, "" + i % 10)));
+            CompletableFuture<?> load =
+                    CompletableFuture.runAsync(
+                            () ->
+                                    IntStream.range(0, 60)
+                                            .forEach(i -> group.submit(1, "" + i % 10)));
             Map<Position, String> seen = new HashMap<>();
             do {
-                Positioned<String> read = join(replica.readAt(second, () -> DiskLetters.textOf(state)));
-                assertThat(seen.computeIfAbsent(read.position(), absent -> read.value())).isEqualTo(read.value());
+                Positioned<String> read =
+                        join(replica.readAt(second, () -> DiskLetters.textOf(state)));
+                assertThat(seen.computeIfAbsent(read.position(), absent -> read.value()))
+                        .isEqualTo(read.value());
             } while (!load.isDone());
             load.join();
 
-            Positioned<String> last = join(replica.readWithPosition(() -> DiskLetters.textOf(state)));
+            Positioned<String> last =
+                    join(replica.readWithPosition(() -> DiskLetters.textOf(state)));
             assertThat(last.value()).hasSize(62);
-            seen.forEach((position, text) -> {
-                FeedReader<Bytes, Bytes> reader = FeedReader.of(group.replica(2).feed(FeedPlace.after(position)));
-                if (last.position().isAfter(position)) {
-                    reader.upTo(last.position());
-                }
-                assertThat(text + reader.events.stream().map(event -> ((FeedEvent.Command<Bytes, Bytes>) event).command().toUtf8()).collect(Collectors.joining())).isEqualTo(last.value());
-            });
+            seen.forEach(
+                    (position, text) -> {
+                        FeedReader<Bytes, Bytes> reader =
+                                FeedReader.of(group.replica(2).feed(FeedPlace.after(position)));
+                        if (last.position().isAfter(position)) {
+                            reader.upTo(last.position());
+                        }
+                        assertThat(
+                                        text
+                                                + reader.events.stream()
+                                                        .map(
+                                                                event ->
+                                                                        ((FeedEvent.Command<
+                                                                                                Bytes,
+                                                                                                Bytes>)
+                                                                                        event)
+                                                                                .command()
+                                                                                .toUtf8())
+                                                        .collect(Collectors.joining()))
+                                .isEqualTo(last.value());
+                    });
         }
     }
 
@@ -181,7 +206,14 @@ class FeedTest {
             group.start(1, group.members.subList(0, 1));
             group.submit(1, "a");
 
-            Positioned<String> read = join(group.replica(1).readWithPosition(() -> group.submit(1, "b") + " " + DiskLetters.textOf(state)));
+            Positioned<String> read =
+                    join(
+                            group.replica(1)
+                                    .readWithPosition(
+                                            () ->
+                                                    group.submit(1, "b")
+                                                            + " "
+                                                            + DiskLetters.textOf(state)));
 
             assertThat(read.value()).isEqualTo("ab a");
         }
@@ -196,19 +228,24 @@ class FeedTest {
         }
         try (NodeCluster nodes = new NodeCluster(folder, 1, "inmemory", b -> b)) {
             Holds holds = new FedHolds();
-            TypedReplica<String, String> replica = nodes.node(1).add(1, nodes.members(1), holds).typed(holds);
+            TypedReplica<String, String> replica =
+                    nodes.node(1).add(1, nodes.members(1), holds).typed(holds);
             join(replica.submit("hold a 1"));
             await("the timer", () -> !holds.events.isEmpty());
             FeedReader<String, String> reader = FeedReader.of(replica.feed(FeedPlace.START));
 
-            assertThat(reader.upTo(join(replica.readWithPosition(() -> true)).position())).containsExactly("hold a 1=true", "a");
-            assertThat(holds.events.get(0)).startsWith("a " + reader.events.get(1).place().position().index() + " ");
+            assertThat(reader.upTo(join(replica.readWithPosition(() -> true)).position()))
+                    .containsExactly("hold a 1=true", "a");
+            assertThat(holds.events.get(0))
+                    .startsWith("a " + reader.events.get(1).place().position().index() + " ");
         }
     }
 
     @Test
-    void aSleepingGroupServesPositionsAndFeedsWithoutAMessageAndOthersRefuseThem() throws Exception {
-        try (NodeCluster nodes = new NodeCluster(folder, 3, "inmemory", b -> b.digestInterval(Duration.ZERO))) {
+    void aSleepingGroupServesPositionsAndFeedsWithoutAMessageAndOthersRefuseThem()
+            throws Exception {
+        try (NodeCluster nodes =
+                new NodeCluster(folder, 3, "inmemory", b -> b.digestInterval(Duration.ZERO))) {
             List<TypedReplica<String, String>> replicas = new ArrayList<>();
             for (int id = 1; id <= 3; id++) {
                 Journal journal = newJournal(id);
@@ -220,28 +257,35 @@ class FeedTest {
             List<Long> sent = messagesOf(replicas);
 
             for (TypedReplica<String, String> replica : replicas) {
-                assertThat(position.isAfter(join(replica.readAt(position, () -> true)).position())).isFalse();
-                assertThat(FeedReader.of(replica.feed(FeedPlace.START)).upTo(position)).containsExactly("a=1");
+                assertThat(position.isAfter(join(replica.readAt(position, () -> true)).position()))
+                        .isFalse();
+                assertThat(FeedReader.of(replica.feed(FeedPlace.START)).upTo(position))
+                        .containsExactly("a=1");
             }
 
             assertThat(messagesOf(replicas)).isEqualTo(sent);
             join(replicas.get(0).read(() -> true));
             assertThat(messagesOf(replicas)).as("after a linearizable read").isNotEqualTo(sent);
             Replica other = nodes.replica(1, 2);
-            assertThat(refusalOf(other.readAt(position, () -> true))).isInstanceOf(ConsensusError.Mismatch.class);
-            assertThat(FeedReader.of(other.feed(FeedPlace.START)).awaitFailure()).hasMessageContaining("FeedSource");
+            assertThat(refusalOf(other.readAt(position, () -> true)))
+                    .isInstanceOf(ConsensusError.Mismatch.class);
+            assertThat(FeedReader.of(other.feed(FeedPlace.START)).awaitFailure())
+                    .hasMessageContaining("FeedSource");
 
             Path backup = folder.resolve("backup");
             join(replicas.get(0).replica().admin().backup(backup));
             List.of(1, 2, 3).forEach(id -> nodes.node(id).remove(1));
             Backups.restoreGroup(backup, 1, nodes.folder(1), nodes.folder(2), nodes.folder(3));
-            List.of(1, 2, 3).forEach(id -> nodes.node(id).add(1, nodes.members(1, 2, 3), newJournal(id)));
+            List.of(1, 2, 3)
+                    .forEach(id -> nodes.node(id).add(1, nodes.members(1, 2, 3), newJournal(id)));
             checkRestored(nodes.replica(1, 1), nodes.replica(2, 1), position);
         }
     }
 
     private static List<Long> messagesOf(List<TypedReplica<String, String>> replicas) {
-        return replicas.stream().map(each -> each.replica().engine().counters().get("messages_sent")).toList();
+        return replicas.stream()
+                .map(each -> each.replica().engine().counters().get("messages_sent"))
+                .toList();
     }
 
     @Test
@@ -266,13 +310,20 @@ class FeedTest {
     }
 
     private void checkRestored(Replica one, Replica two, Position before) {
-        assertThat(refusalOf(one.readAt(before, () -> true)).message()).contains("before a restore");
-        assertThat(errorOf(FeedReader.of(two.feed(FeedPlace.after(before))).awaitFailure())).isInstanceOf(ConsensusError.Mismatch.class);
+        assertThat(refusalOf(one.readAt(before, () -> true)).message())
+                .contains("before a restore");
+        assertThat(errorOf(FeedReader.of(two.feed(FeedPlace.after(before))).awaitFailure()))
+                .isInstanceOf(ConsensusError.Mismatch.class);
 
         Positioned<Integer> state = join(one.readWithPosition(journals.get(1).commands::size));
         Position next = join(one.typed(journals.get(1)).submitWithPosition("b")).position();
         assertThat(state.value()).isOne();
-        assertThat(FeedReader.of(two.typed(journals.get(2)).feed(FeedPlace.after(state.position()))).upTo(next)).containsExactly("b=2");
+        assertThat(
+                        FeedReader.of(
+                                        two.typed(journals.get(2))
+                                                .feed(FeedPlace.after(state.position())))
+                                .upTo(next))
+                .containsExactly("b=2");
     }
 
     @Test
@@ -285,16 +336,18 @@ class FeedTest {
         }
         CompletableFuture<Boolean> blocks = new CompletableFuture<>();
         CompletableFuture<Boolean> release = new CompletableFuture<>();
-        FeedReader<String, String> blocked = new FeedReader<>() {
-            @Override
-            public void onNext(FeedEvent<String, String> event) {
-                blocks.complete(true);
-                release.join();
-            }
-        };
+        FeedReader<String, String> blocked =
+                new FeedReader<>() {
+                    @Override
+                    public void onNext(FeedEvent<String, String> event) {
+                        blocks.complete(true);
+                        release.join();
+                    }
+                };
         try (NodeCluster nodes = new NodeCluster(folder, 1, "inmemory", b -> b)) {
             Journal journal = new Small();
-            TypedReplica<String, String> replica = nodes.node(1).add(1, nodes.members(1), journal).typed(journal);
+            TypedReplica<String, String> replica =
+                    nodes.node(1).add(1, nodes.members(1), journal).typed(journal);
             replica.feed(FeedPlace.START).subscribe(blocked);
             join(replica.submit("a"));
             blocks.join();
@@ -320,14 +373,21 @@ class FeedTest {
         try (NodeCluster nodes = new NodeCluster(folder, 1, "inmemory", b -> b)) {
             Replica replica = nodes.node(1).add(1, nodes.members(1), new Failing());
             Position position = join(replica.submitWithPosition(Bytes.utf8("a"))).position();
-            FeedReader<Long, String> misread = FeedReader.of(new TypedFeed<>(replica.feed(FeedPlace.START), Codec.LONG, Codec.STRING));
-            assertThat(misread.awaitFailure()).hasMessageContaining(position + " cannot be decoded");
+            FeedReader<Long, String> misread =
+                    FeedReader.of(
+                            new TypedFeed<>(
+                                    replica.feed(FeedPlace.START), Codec.LONG, Codec.STRING));
+            assertThat(misread.awaitFailure())
+                    .hasMessageContaining(position + " cannot be decoded");
 
             FeedReader<Bytes, Bytes> reader = FeedReader.of(replica.feed(FeedPlace.START));
-            CompletionStage<?> waiting = replica.readAt(new Position(position.history(), 1_000), () -> true);
-            assertThat(refusalOf(replica.submit(Bytes.utf8("stop")))).isInstanceOf(ConsensusError.LeadershipLost.class);
+            CompletionStage<?> waiting =
+                    replica.readAt(new Position(position.history(), 1_000), () -> true);
+            assertThat(refusalOf(replica.submit(Bytes.utf8("stop"))))
+                    .isInstanceOf(ConsensusError.LeadershipLost.class);
 
-            assertThat(errorOf(reader.awaitFailure())).isInstanceOf(ConsensusError.ApplyFailed.class);
+            assertThat(errorOf(reader.awaitFailure()))
+                    .isInstanceOf(ConsensusError.ApplyFailed.class);
             assertThat(refusalOf(waiting)).isInstanceOf(ConsensusError.ApplyFailed.class);
         }
     }

@@ -32,7 +32,7 @@ class OutsideIT {
                     "engine",
                     "inventory",
                     "orders",
-"program",
+                    "program",
                     "seats",
                     "shards",
                     "signups",

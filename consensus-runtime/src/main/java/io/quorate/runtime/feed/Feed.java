@@ -44,24 +44,25 @@ public final class Feed implements ReplicaPositions.Listener {
     private int timers;
 
     /**
- * @param bytesMax 0 for a feed that records nothing
- */
-public Feed(long bytesMax, boolean isTyped) {
-this.isKept = bytesMax > 0;
-this.isTyped = isTyped;
-this.ring = new FeedRing(bytesMax);
-}
+     * @param bytesMax 0 for a feed that records nothing
+     */
+    public Feed(long bytesMax, boolean isTyped) {
+        this.isKept = bytesMax > 0;
+        this.isTyped = isTyped;
+        this.ring = new FeedRing(bytesMax);
+    }
 
-/** The feed that a state machine asks for. */
-public static Feed of(StateMachine state) {
-long bytesMax = state instanceof FeedSource source ? source.feedBytesMax() : 0;
-if (bytesMax < 0) {
-throw new ConsensusError.Invalid("feedBytesMax() must be 0 or more, not " + bytesMax).asException();
-}
-return new Feed(bytesMax, state instanceof AbstractTypedStateMachine<?, ?>);
-}
+    /** The feed that a state machine asks for. */
+    public static Feed of(StateMachine state) {
+        long bytesMax = state instanceof FeedSource source ? source.feedBytesMax() : 0;
+        if (bytesMax < 0) {
+            throw new ConsensusError.Invalid("feedBytesMax() must be 0 or more, not " + bytesMax)
+                    .asException();
+        }
+        return new Feed(bytesMax, state instanceof AbstractTypedStateMachine<?, ?>);
+    }
 
-// ---- the apply thread ----
+    // ---- the apply thread ----
 
     /** Records commands that the state machine has executed, without those that it rejected. */
     public void onExecuted(List<Decision> commands, List<Bytes> results) {

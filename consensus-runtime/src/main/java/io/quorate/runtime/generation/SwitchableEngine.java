@@ -384,6 +384,19 @@ public final class SwitchableEngine
      * @hidden
      */
     @Override
+    public void hurry() {
+        RunningGeneration running = serving;
+        if (running != null && running.engine() instanceof HostedEngine hosted) {
+            hosted.hurry();
+        }
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
     public Optional<OperationProgress> snapshotProgress() {
         return Optional.ofNullable(serving)
                 .flatMap(running -> ServingLane.snapshotOf(running.engine()));

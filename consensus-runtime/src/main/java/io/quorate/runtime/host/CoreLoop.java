@@ -300,6 +300,12 @@ final class CoreLoop<M> implements Loop<M> {
         onLoop(() -> pipeline.runIfIdle(task));
     }
 
+    void hurry() {
+        if (pipeline.hurry()) {
+            onLoop(() -> {});
+        }
+    }
+
     /** A sleeping replica asks its node about its leader when it wakes. */
     void onPeerDown(NodeId peer) {
         onLoop(

@@ -13,6 +13,12 @@ public interface HostedEngine {
     /** The lane that applies commands now; empty if there is none. */
     Optional<ApplyLane> applyLane();
 
+    /**
+     * Applies the next decided commands without a delay, since a caller waits for their positions.
+     * It sends no message, and wakes no sleeping group. Any thread may call this.
+     */
+    void hurry();
+
     Listeners listeners();
 
     /** Empty unless the engine is taking a snapshot. */

@@ -342,6 +342,19 @@ public final class ReplicaEngine<M>
         }
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
+    public void hurry() {
+        CoreLoop<M> running = loop;
+        if (running != null) {
+            running.hurry();
+        }
+    }
+
     @Override
     public CompletionStage<Long> snapshot() {
         CompletableFuture<Long> outcome = new CompletableFuture<>();

@@ -12,7 +12,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +51,7 @@ final class PositionWaits {
         this.countMax = countMax;
     }
 
-    synchronized CompletionStage<ReadResult> await(Position position) {
+    synchronized CompletableFuture<ReadResult> await(Position position) {
         ReadResult now = resultFor(position);
         if (now != null) {
             return CompletableFuture.completedFuture(now);

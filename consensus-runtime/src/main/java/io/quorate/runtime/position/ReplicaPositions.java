@@ -1,13 +1,16 @@
 package io.quorate.runtime.position;
 
+import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadResult;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
+import io.quorate.runtime.host.HostedEngine;
 import io.quorate.runtime.host.Lanes;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -27,6 +30,7 @@ public final class ReplicaPositions implements ReplicaRuntime.Positions {
     private final HistoryNames history;
     private final PositionWaits waits;
     private final TrackedStateMachine state;
+    private volatile @Nullable HostedEngine hosted;
 
     /**
      * @param timeout how long a read waits
@@ -60,6 +64,10 @@ public final class ReplicaPositions implements ReplicaRuntime.Positions {
         both.onRestored(state.lastApplied());
     }
 
+    public void start(ConsensusEngine engine) {
+        hosted = engine instanceof HostedEngine own ? own : null;
+    }
+
     /** The state machine to give to the engine. */
     public StateMachine stateMachine() {
         return state;
@@ -67,7 +75,19 @@ public final class ReplicaPositions implements ReplicaRuntime.Positions {
 
     @Override
     public CompletionStage<ReadResult> await(Position position) {
-        return waits.await(position);
+        CompletableFuture<ReadResult> result = waits.await(position);
+        if (!result.isDone()) {
+            hurry();
+        }
+        return result;
+    }
+
+    /** As {@link HostedEngine#hurry}. */
+    public void hurry() {
+        HostedEngine engine = hosted;
+        if (engine != null) {
+            engine.hurry();
+        }
     }
 
     @Override

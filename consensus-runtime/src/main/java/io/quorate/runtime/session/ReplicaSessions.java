@@ -319,6 +319,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                 (result, failure) -> result instanceof ProposalResult.Decided),
                         reads,
                         versioning);
+        positions.start(engine);
         link.listen(this::onRun);
         engine.addListener(
                 event -> {
@@ -421,6 +422,9 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     }
 
     private void send(Submission submission) {
+        if (submission.lacksPosition()) {
+            positions.hurry();
+        }
         running().versioning.submit(submission, running().submitter);
     }
 

@@ -83,19 +83,25 @@ public final class ApiParsers {
     }
 
     /** A position's text is also that of a place. Each has only one text. */
-public static Parser places() {
-return Parser.of(() -> Parts.texts("0000000000000000-0", "5f3a9c0e12ab77d1-1042", "ff3a9c0e12ab77d1-9223372036854775807.999999999"),
-input -> {
-String text = input.toUtf8();
-Object parsed = text.contains(".") ? FeedPlace.parse(text) : Position.parse(text);
-if (!Parser.unrefused(() -> FeedPlace.parse(text)).toString().equals(text)) {
-throw new AssertionError(parsed + " has a second text: " + text);
-}
-return parsed;
-});
-}
+    public static Parser places() {
+        return Parser.of(
+                () ->
+                        Parts.texts(
+                                "0000000000000000-0",
+                                "5f3a9c0e12ab77d1-1042",
+                                "ff3a9c0e12ab77d1-9223372036854775807.999999999"),
+                input -> {
+                    String text = input.toUtf8();
+                    Object parsed =
+                            text.contains(".") ? FeedPlace.parse(text) : Position.parse(text);
+                    if (!Parser.unrefused(() -> FeedPlace.parse(text)).toString().equals(text)) {
+                        throw new AssertionError(parsed + " has a second text: " + text);
+                    }
+                    return parsed;
+                });
+    }
 
-public static Parser quorumRules() {
+    public static Parser quorumRules() {
         return Parser.of(
                 () -> Parts.texts("majority", "simple:3,2", "grid:2x2", "weighted:1=2, 2=1,3=1"),
                 input -> {

@@ -16,16 +16,26 @@ class ConfigsFuzzTest extends CombinedTarget {
     ConfigsFuzzTest() {
         super(
                 Map.of(
-                        'c', ConfigParsers.files(),
-                        's', ConfigParsers.overrides(),
-                        'u', UsersParser.files(),
-                        'k', ApiParsers.tlsFiles(),
-                        'a', ApiParsers.addresses(),
-                        'v', ApiParsers.settingValues(),
-                        'q', ApiParsers.quorumRules(),
-                        'p', ApiParsers.places(),
-'e', OptionParsers.endpoints(),
-                        't', OptionParsers.times()));
+                        'c',
+                        ConfigParsers.files(),
+                        's',
+                        ConfigParsers.overrides(),
+                        'u',
+                        UsersParser.files(),
+                        'k',
+                        ApiParsers.tlsFiles(),
+                        'a',
+                        ApiParsers.addresses(),
+                        'v',
+                        ApiParsers.settingValues(),
+                        'q',
+                        ApiParsers.quorumRules(),
+                        'p',
+                        ApiParsers.places(),
+                        'e',
+                        OptionParsers.endpoints(),
+                        't',
+                        OptionParsers.times()));
     }
 
     @Override

@@ -43,7 +43,11 @@ class GroupSimulationTest {
                     return run.counts().keySet();
                 },
                 "writes",
-                "wake-ups", "reads at positions", "foreign positions", "feed events", "places gone",
+                "wake-ups",
+                "reads at positions",
+                "foreign positions",
+                "feed events",
+                "places gone",
                 "moves",
                 "engine changes",
                 "repairs");
@@ -76,8 +80,13 @@ class GroupSimulationTest {
                 .isEqualTo(GroupWorlds.run(5, 0).report().hash());
     }
 
-    static Stream<PlantedMistake> mistakes() { return Stream.of(
-new PlantedMistake("a group accepts the positions of the node's other groups", "node/HostedGroup", ".map(this::withLineage)", ""),
+    static Stream<PlantedMistake> mistakes() {
+        return Stream.of(
+                new PlantedMistake(
+                        "a group accepts the positions of the node's other groups",
+                        "node/HostedGroup",
+                        ".map(this::withLineage)",
+                        ""),
                 new PlantedMistake(
                         "a group takes the messages of an earlier life",
                         "node/PeerAdmission",

@@ -30,13 +30,17 @@ class SubmitSimulationTest {
     @Seeded
     void everyRuleIsKept(Seeds seeds) {
         AtomicInteger results = new AtomicInteger();
-WorldRange.reach(seeds, WORLDS,
+        WorldRange.reach(
+                seeds,
+                WORLDS,
                 seed -> {
                     SubmitWorlds.Run run = SubmitWorlds.run(seed);
                     assertThat(run.report().failure()).as("seed " + seed).isEmpty();
                     results.addAndGet(run.results());
-return run.feedCases();
-}, "feed events", "places gone");
+                    return run.feedCases();
+                },
+                "feed events",
+                "places gone");
         assertThat(results.get()).isGreaterThan(50 * WORLDS);
     }
 
@@ -44,19 +48,32 @@ return run.feedCases();
     @Seeded
     void timersFireOnceAndNotEarly(Seeds seeds) {
         AtomicInteger fired = new AtomicInteger();
-        WorldRange.reach(seeds, Math.max(4, WORLDS / 5),
+        WorldRange.reach(
+                seeds,
+                Math.max(4, WORLDS / 5),
                 seed -> {
                     TimerWorlds.Run run = TimerWorlds.run(seed);
                     assertThat(run.failure()).as("seed " + seed).isEmpty();
                     fired.addAndGet(run.fired());
-return run.feedCases();
-}, "places among timers");
+                    return run.feedCases();
+                },
+                "places among timers");
         assertThat(fired.get()).isGreaterThan(3 * WORLDS);
     }
 
-    static Stream<PlantedMistake> mistakesWithTimers() { return Stream.of(
-new PlantedMistake("the timers of a position share one place in the feed", "../feed/Feed", "batch.set(last, batch.get(last).asStep(timers++));", ""),
-new PlantedMistake("the feed lacks the timers", "ReplicatedContext", "feed.onTimer(at, name);", "").soakOnly(),
+    static Stream<PlantedMistake> mistakesWithTimers() {
+        return Stream.of(
+                new PlantedMistake(
+                        "the timers of a position share one place in the feed",
+                        "../feed/Feed",
+                        "batch.set(last, batch.get(last).asStep(timers++));",
+                        ""),
+                new PlantedMistake(
+                                "the feed lacks the timers",
+                                "ReplicatedContext",
+                                "feed.onTimer(at, name);",
+                                "")
+                        .soakOnly(),
                 new PlantedMistake(
                         "a snapshot forgets the timers",
                         "ReplicatedContext",
@@ -82,12 +99,36 @@ new PlantedMistake("the feed lacks the timers", "ReplicatedContext", "feed.onTim
                 .isEqualTo(SubmitWorlds.run(2).report().hash());
     }
 
-    static Stream<PlantedMistake> mistakes() { return Stream.of(
-new PlantedMistake("a feed goes on behind a snapshot", "../feed/FeedRing", "floor = Entry.after(index);", ""),
-new PlantedMistake("a feed skips the events that it has dropped", "../feed/FeedRing", "floor = oldest.withoutEvent();", "").soakOnly(),
-new PlantedMistake("a read does not wait for its position", "../position/PositionWaits", "position.index() <= applied ?", "position.index() <= applied + 1 ?"),
-new PlantedMistake("a state has the position of its batch's first command", "../position/TrackedStateMachine", "position = last;", "position = decisions.get(0).position();").soakOnly(),
-new PlantedMistake("a command has the position of a copy that came out of order", "Submitter", "|| Outcome.decode(outcome).kind() != Outcome.Kind.APPLIED", "").soakOnly(),
+    static Stream<PlantedMistake> mistakes() {
+        return Stream.of(
+                new PlantedMistake(
+                        "a feed goes on behind a snapshot",
+                        "../feed/FeedRing",
+                        "floor = Entry.after(index);",
+                        ""),
+                new PlantedMistake(
+                                "a feed skips the events that it has dropped",
+                                "../feed/FeedRing",
+                                "floor = oldest.withoutEvent();",
+                                "")
+                        .soakOnly(),
+                new PlantedMistake(
+                        "a read does not wait for its position",
+                        "../position/PositionWaits",
+                        "position.index() <= applied ?",
+                        "position.index() <= applied + 1 ?"),
+                new PlantedMistake(
+                                "a state has the position of its batch's first command",
+                                "../position/TrackedStateMachine",
+                                "position = last;",
+                                "position = decisions.get(0).position();")
+                        .soakOnly(),
+                new PlantedMistake(
+                                "a command has the position of a copy that came out of order",
+                                "Submitter",
+                                "|| Outcome.decode(outcome).kind() != Outcome.Kind.APPLIED",
+                                "")
+                        .soakOnly(),
                 new PlantedMistake(
                         "a retry is executed again",
                         "Deduplicator",

@@ -123,8 +123,11 @@ public final class SubmitWorlds {
         public void close() {}
     }
 
-    /** The outcome of one world, the number of results that its clients received, and what its feeds have met. */
-record Run(SimReport report, int results, Set<String> feedCases) {}
+    /**
+     * The outcome of one world, the number of results that its clients received, and what its feeds
+     * have met.
+     */
+    record Run(SimReport report, int results, Set<String> feedCases) {}
 
     private SubmitWorlds() {}
 
@@ -150,7 +153,8 @@ record Run(SimReport report, int results, Set<String> feedCases) {}
                                 .comparing(chain -> chain.hash);
         Simulation<?> simulation = simulation(seed, random);
         try (SubmitWorld world = check.world(seed)) {
-            return new Run(simulation.running(() -> world).run(seed), world.results(), world.feedCases());
+            return new Run(
+                    simulation.running(() -> world).run(seed), world.results(), world.feedCases());
         }
     }
 }

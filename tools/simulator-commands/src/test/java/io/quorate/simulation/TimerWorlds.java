@@ -190,8 +190,11 @@ public final class TimerWorlds {
         }
     }
 
-    /** The rule that one world has broken, how often its replicas have fired a timer, and what its feeds have met. */
-record Run(Optional<String> failure, int fired, Set<String> feedCases) {}
+    /**
+     * The rule that one world has broken, how often its replicas have fired a timer, and what its
+     * feeds have met.
+     */
+    record Run(Optional<String> failure, int fired, Set<String> feedCases) {}
 
     private TimerWorlds() {}
 

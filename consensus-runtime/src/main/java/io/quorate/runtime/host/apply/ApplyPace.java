@@ -29,10 +29,16 @@ public final class ApplyPace {
 
     static final long FULL_BYTES = 256 << 10;
 
+    /** How long {@link #hurry} lasts: enough for a command to be decided within one site. */
+    static final long HURRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private final Lanes lanes;
     private final Consumer<Runnable> onLoop;
     private long gapNanos = GAP_NANOS_MIN;
     private long nextNanos;
+
+    /** Until when no batch is delayed. Any thread may write it. */
+    private volatile long hurryEndNanos;
 
     /** Whether a wake-up timer is pending. */
     private boolean armed;
@@ -44,6 +50,20 @@ public final class ApplyPace {
         this.lanes = lanes;
         this.onLoop = onLoop;
         this.nextNanos = lanes.nanoTime();
+        this.hurryEndNanos = nextNanos;
+    }
+
+    /**
+     * Delays no batch for a moment, since a caller waits whom the engine does not know. Any thread
+     * may call this.
+     *
+     * @return whether a batch may be delayed at present, so that the caller must wake the loop
+     */
+    public boolean hurry() {
+        long now = lanes.nanoTime();
+        boolean wasPaced = now - hurryEndNanos >= 0;
+        hurryEndNanos = now + HURRY_NANOS;
+        return wasPaced;
     }
 
     /** Records how long a batch took, with its wait for a thread. */
@@ -62,7 +82,9 @@ public final class ApplyPace {
             nextNanos = lanes.nanoTime() + gapNanos;
             return false;
         }
-        if (decisions >= FULL_DECISIONS || bytes >= FULL_BYTES) {
+        if (decisions >= FULL_DECISIONS
+                || bytes >= FULL_BYTES
+                || hurryEndNanos - lanes.nanoTime() > 0) {
             return false;
         }
         if (!armed) {

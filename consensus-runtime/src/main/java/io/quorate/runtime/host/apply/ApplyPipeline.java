@@ -110,6 +110,11 @@ public final class ApplyPipeline {
         return cost;
     }
 
+    /** As {@link ApplyPace#hurry}. */
+    public boolean hurry() {
+        return pace.hurry();
+    }
+
     /** Whether a batch waits for the apply lane, or runs there. */
     public boolean isBusy() {
         return busy;

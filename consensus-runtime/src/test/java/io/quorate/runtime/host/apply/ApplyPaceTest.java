@@ -62,6 +62,21 @@ final class ApplyPaceTest {
         assertThat(rig.journal.batchSizes).containsExactly(1, 3, 2);
     }
 
+    @Test
+    void aCallerWhoWaitsForAPositionEndsTheDelaysForAMoment() {
+        start(false);
+        decide("a", 3);
+
+        rig.engine.hurry();
+        rig.lanes.runAll();
+        decide("b", 1);
+        assertThat(rig.journal.batchSizes).containsExactly(1, 2, 1);
+
+        rig.lanes.pass(ApplyPace.HURRY_NANOS);
+        decide("c", 3);
+        assertThat(rig.journal.batchSizes).containsExactly(1, 2, 1, 1);
+    }
+
     @ParameterizedTest
     @CsvSource({"16, 400, 5", "16, 1200, 12", "16, 2000, 20", "16, 15000, 20", "15, 4000, 5"})
     void theGapFollowsTheTimeOfALargeBatch(int decisions, long batchMicros, long gapMillis) {

@@ -10,6 +10,7 @@ import io.quorate.api.Decision;
 import io.quorate.api.Echo;
 import io.quorate.api.FeedEvent;
 import io.quorate.api.FeedPlace;
+import io.quorate.api.support.SerialSubscription;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.races.TaskQueue;
@@ -25,7 +26,7 @@ class FeedRaceTest {
 
     @RaceTest(
             @Planted(
-                    in = FeedSubscription.class,
+                    in = SerialSubscription.class,
                     right = "while (!wakes.compareAndSet(1, 0));",
                     wrong = "while (wakes.getAndSet(0) < 0);"))
     void aReaderGetsEachRequestedEventOnceWhoeverWakesIt() {
@@ -36,9 +37,7 @@ class FeedRaceTest {
                     world.subscribe();
                     world.callbacks.runAll();
                     world.subscription.request(1);
-                    concurrently(
-                            () -> world.apply(1),
-                            world.callbacks::runAll);
+                    concurrently(() -> world.apply(1), world.callbacks::runAll);
                     world.callbacks.runAll();
                     check(world.indexes.equals(List.of(1L)), "it has the event");
                 });
@@ -60,11 +59,7 @@ class FeedRaceTest {
                 });
     }
 
-    @RaceTest(
-            @Planted(
-                    in = Feed.class,
-                    right = "subscriptions.add(subscription);",
-                    wrong = ""))
+    @RaceTest(@Planted(in = Feed.class, right = "subscriptions.add(subscription);", wrong = ""))
     void aReaderThatSubscribesWhileTheReplicaStopsIsTold() {
         explore(
                 60,

@@ -7,9 +7,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -36,16 +36,18 @@ final class Executions {
      * @param timer 0 for a command; the timers that share a position count from 1
      */
     record Step(long position, int timer) implements Comparable<Step> {
-/** A step after all executions at a position. */
-static Step after(long position) {
-return new Step(position, Integer.MAX_VALUE);
-}
+        /** A step after all executions at a position. */
+        static Step after(long position) {
+            return new Step(position, Integer.MAX_VALUE);
+        }
 
-@Override
-public int compareTo(Step other) {
-return position == other.position ? Integer.compare(timer, other.timer) : Long.compare(position, other.position);
-}
-}
+        @Override
+        public int compareTo(Step other) {
+            return position == other.position
+                    ? Integer.compare(timer, other.timer)
+                    : Long.compare(position, other.position);
+        }
+    }
 
     /** What a state machine has executed. */
     sealed interface Cause {
@@ -194,11 +196,11 @@ return position == other.position ? Integer.compare(timer, other.timer) : Long.c
     }
 
     /** The first execution after a step. */
-Optional<Execution> after(Step step) {
-return Optional.ofNullable(firsts.higherEntry(step)).map(Map.Entry::getValue);
-}
+    Optional<Execution> after(Step step) {
+        return Optional.ofNullable(firsts.higherEntry(step)).map(Map.Entry::getValue);
+    }
 
-/** The longest delay of any timer so far, up to {@link #TIMER_MAX}. */
+    /** The longest delay of any timer so far, up to {@link #TIMER_MAX}. */
     Duration longestTimer() {
         return longestTimer;
     }

@@ -29,9 +29,8 @@ import org.jspecify.annotations.Nullable;
  * {@link Executions}.
  */
 class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource {
-/** Small, so that slow readers lose their places. */
-private static final long FEED_BYTES = 8 << 10;
-
+    /** Small, so that slow readers lose their places. */
+    private static final long FEED_BYTES = 8 << 10;
 
     /** Makes all calls of the state machine, with its skew. */
     final StateMachine calls;
@@ -165,12 +164,12 @@ private static final long FEED_BYTES = 8 << 10;
     }
 
     @Override
-public long feedBytesMax() {
-return FEED_BYTES;
-}
+    public long feedBytesMax() {
+        return FEED_BYTES;
+    }
 
-@Override
-public int stateMachineVersion() {
+    @Override
+    public int stateMachineVersion() {
         return calls instanceof VersionedStateMachine own ? own.stateMachineVersion() : 0;
     }
 

@@ -28,7 +28,7 @@ final class Requests {
     private int count;
     private int results;
     private long acknowledged;
-private Position latestPosition = Position.START;
+    private Position latestPosition = Position.START;
 
     Requests(Commands commands, Executions executions, boolean usesKeys) {
         this.commands = commands;
@@ -76,19 +76,19 @@ private Position latestPosition = Position.START;
     }
 
     /** The latest position that a client has got with a result. */
-Position latestPosition() {
-return latestPosition;
-}
+    Position latestPosition() {
+        return latestPosition;
+    }
 
-/** Returns false if the position lies before that of the command. */
-boolean onPosition(Request request, Positioned<Bytes> result) {
-if (result.position().isAfter(latestPosition)) {
-latestPosition = result.position();
-}
-return result.position().index() >= executions.onResult(request.number, result.value());
-}
+    /** Returns false if the position lies before that of the command. */
+    boolean onPosition(Request request, Positioned<Bytes> result) {
+        if (result.position().isAfter(latestPosition)) {
+            latestPosition = result.position();
+        }
+        return result.position().index() >= executions.onResult(request.number, result.value());
+    }
 
-void onError(Request request, ConsensusError error) {
+    void onError(Request request, ConsensusError error) {
         boolean isUnknown =
                 error instanceof ConsensusError.Timeout
                         || error instanceof ConsensusError.LeadershipLost;

@@ -54,9 +54,9 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
     private final Commands commands;
     private final Executions executions;
     private final Requests requests;
-private final PositionCheck positions;
-private final FeedReaders<Executions.Step> feeds;
-private final Set<String> happened = new TreeSet<>();
+    private final PositionCheck positions;
+    private final FeedReaders<Executions.Step> feeds;
+    private final Set<String> happened = new TreeSet<>();
     private final List<SubmittingProcess> processes = new ArrayList<>();
     private final List<Runnable> closers = new ArrayList<>();
     private @Nullable SimHost anyHost;
@@ -74,8 +74,8 @@ private final Set<String> happened = new TreeSet<>();
         // would correctly be applied again.
         this.requests =
                 new Requests(commands, executions, clocks != Clocks.ALL_JUMP && !leapsToTimers);
-this.positions = new PositionCheck(executions, this::fail);
-this.feeds = new FeedReaders<>(positions, Executions.Step.after(0), happened::add);
+        this.positions = new PositionCheck(executions, this::fail);
+        this.feeds = new FeedReaders<>(positions, Executions.Step.after(0), happened::add);
     }
 
     private void fail(String rule) {
@@ -103,9 +103,15 @@ this.feeds = new FeedReaders<>(positions, Executions.Step.after(0), happened::ad
         anyHost = host;
         Probe<?> probe = Probe.of(subject, host.id().value(), executions, null);
         EngineContext context = host.context(owned(probe), ENGINE_LIMITS);
-        ReplicaSessions sessions = new ReplicaSessions(context, LIMITS, host.lanes(), () -> wallMillis(host));
-SubmittingProcess process = new SubmittingProcess(host, sessions, requests, new PositionReader(host, sessions, requests, positions, feeds));
-processes.add(process);
+        ReplicaSessions sessions =
+                new ReplicaSessions(context, LIMITS, host.lanes(), () -> wallMillis(host));
+        SubmittingProcess process =
+                new SubmittingProcess(
+                        host,
+                        sessions,
+                        requests,
+                        new PositionReader(host, sessions, requests, positions, feeds));
+        processes.add(process);
         return process;
     }
 
@@ -163,15 +169,15 @@ processes.add(process);
     }
 
     /**
- * The names of what the readers of the feed have met. Internal.
- *
- * @hidden
- */
-public Set<String> feedCases() {
-return Set.copyOf(happened);
-}
+     * The names of what the readers of the feed have met. Internal.
+     *
+     * @hidden
+     */
+    public Set<String> feedCases() {
+        return Set.copyOf(happened);
+    }
 
-/** Closes the application's state machines, and deletes the folders that they were given. */
+    /** Closes the application's state machines, and deletes the folders that they were given. */
     @Override
     public void close() {
         closers.forEach(Runnable::run);

@@ -2,7 +2,6 @@ package io.quorate.testkit.submit;
 
 import io.quorate.api.Burst;
 import io.quorate.api.Bytes;
-import java.util.concurrent.CompletionStage;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Membership;
@@ -15,6 +14,7 @@ import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import io.quorate.testkit.sim.SimServer;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -29,23 +29,24 @@ final class SubmittingProcess implements SimServer.Instance {
     private static final int SUBMITS_AT_ONCE_MAX = 4;
     private static final double BURST_SHARE = 0.5;
     private static final double READ_SHARE = 0.2;
-private static final double POSITION_SHARE = 0.2;
+    private static final double POSITION_SHARE = 0.2;
 
     private final SimHost host;
     private final ReplicaSessions sessions;
     private final Requests requests;
     private final PositionReader reader;
-private final SimRandom random;
+    private final SimRandom random;
     private final AtomicInteger highestApplied = new AtomicInteger();
     private @Nullable ConsensusEngine engine;
     private int pending;
     private boolean isSatisfied;
 
-    SubmittingProcess(SimHost host, ReplicaSessions sessions, Requests requests, PositionReader reader) {
+    SubmittingProcess(
+            SimHost host, ReplicaSessions sessions, Requests requests, PositionReader reader) {
         this.host = host;
         this.sessions = sessions;
         this.requests = requests;
-this.reader = reader;
+        this.reader = reader;
         this.random = host.random("client");
     }
 
@@ -66,7 +67,7 @@ this.reader = reader;
             return;
         }
         host.after(random.exponential(THINK_NANOS), this::act);
-reader.act();
+        reader.act();
         if (host.haveFaultsStopped()) {
             if (pending == 0 && !isExcused()) {
                 submit();
@@ -93,7 +94,9 @@ reader.act();
         }
         boolean isLast = host.haveFaultsStopped();
         pending++;
-        (isLast || random.chance(POSITION_SHARE) ? submitWithPosition(request) : sessions.submit(request.key(), request.command()))
+        (isLast || random.chance(POSITION_SHARE)
+                        ? submitWithPosition(request)
+                        : sessions.submit(request.key(), request.command()))
                 .whenComplete(
                         (result, failure) -> {
                             pending--;
@@ -110,15 +113,21 @@ reader.act();
     }
 
     private CompletionStage<Bytes> submitWithPosition(Requests.Request request) {
-return sessions.submitWithPosition(request.key(), request.command()).thenApply(result -> {
-if (!requests.onPosition(request, result)) {
-host.fail("request " + request.number() + " has the early position " + result.position());
-}
-return result.value();
-});
-}
+        return sessions.submitWithPosition(request.key(), request.command())
+                .thenApply(
+                        result -> {
+                            if (!requests.onPosition(request, result)) {
+                                host.fail(
+                                        "request "
+                                                + request.number()
+                                                + " has the early position "
+                                                + result.position());
+                            }
+                            return result.value();
+                        });
+    }
 
-private void read() {
+    private void read() {
         long floor = requests.acknowledged();
         pending++;
         sessions.read(ReadMode.LINEARIZABLE)
@@ -158,7 +167,7 @@ private void read() {
      */
     Optional<String> pendingGoal(Membership members) {
         boolean isDone = (isSatisfied || isExcused()) && pending == 0 && reader.isDone();
-return host.isDead() || isDone || !members.contains(host.id())
+        return host.isDead() || isDone || !members.contains(host.id())
                 ? Optional.empty()
                 : Optional.of(
                         "a submit succeeds at node "

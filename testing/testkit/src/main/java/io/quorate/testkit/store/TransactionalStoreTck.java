@@ -241,25 +241,31 @@ public abstract class TransactionalStoreTck<T> {
     }
 
     @Test
-final void aQueryWithAPositionSeesThatStateWhileCommandsGoOn() throws Exception {
-TransactionalStore<T> store = create("one");
-commitState(store, 2, "1");
-FutureTask<Boolean> change = new FutureTask<>(() -> {
-commitState(store, 3, "2");
-return true;
-});
+    final void aQueryWithAPositionSeesThatStateWhileCommandsGoOn() throws Exception {
+        TransactionalStore<T> store = create("one");
+        commitState(store, 2, "1");
+        FutureTask<Boolean> change =
+                new FutureTask<>(
+                        () -> {
+                            commitState(store, 3, "2");
+                            return true;
+                        });
 
-Optional<String> seen = store.queryWithPosition(position -> transaction -> {
-new Thread(change).start();
-change.get(1, TimeUnit.MINUTES);
-return position + ": " + get(transaction, "a").orElseThrow();
-});
+        Optional<String> seen =
+                store.queryWithPosition(
+                        position ->
+                                transaction -> {
+                                    new Thread(change).start();
+                                    change.get(1, TimeUnit.MINUTES);
+                                    return position + ": " + get(transaction, "a").orElseThrow();
+                                });
 
-// A store need not offer such queries.
-assertThat(seen.orElse("2: 1")).isEqualTo("2: 1");
-}
+        // A store need not offer such queries.
+        assertThat(seen.orElse("2: 1")).isEqualTo("2: 1");
+    }
 
-@Test final void sessionRowsAreAnyBytesAndCanBeDeleted() throws Exception {
+    @Test
+    final void sessionRowsAreAnyBytesAndCanBeDeleted() throws Exception {
         TransactionalStore<T> store = create("one");
         store.commit(2, Map.of(ROW, Optional.of(ROW), OTHER_ROW, Optional.of(Bytes.EMPTY)));
         store.commit(3, Map.of(ROW, Optional.empty(), Bytes.utf8("unknown"), Optional.empty()));

@@ -18,7 +18,7 @@ final class GroupPlan {
     final String engine;
     final List<Member> founders;
     final Ledger ledger;
-final LedgerPositions positions;
+    final LedgerPositions positions;
 
     /** The founders that have added the group. */
     final Set<NodeId> added = new TreeSet<>();
@@ -34,12 +34,17 @@ final LedgerPositions positions;
     /** A voter that has long been waiting for its repair, although the faults have stopped. */
     @Nullable NodeId unrepaired;
 
-    GroupPlan(int number, String engine, List<Member> founders, Ledger ledger, LedgerPositions positions) {
+    GroupPlan(
+            int number,
+            String engine,
+            List<Member> founders,
+            Ledger ledger,
+            LedgerPositions positions) {
         this.number = number;
         this.engine = engine;
         this.founders = founders;
         this.ledger = ledger;
-this.positions = positions;
+        this.positions = positions;
         this.members = founders;
     }
 

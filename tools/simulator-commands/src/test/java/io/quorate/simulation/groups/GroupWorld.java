@@ -37,7 +37,7 @@ final class GroupWorld implements SimServer {
     private final Map<NodeId, Map<Integer, GroupPlan>> stored = new TreeMap<>();
 
     private final List<LedgerPositions> lives = new ArrayList<>();
-private final Map<String, Integer> counts = new TreeMap<>();
+    private final Map<String, Integer> counts = new TreeMap<>();
     private long nextChangeMillis = CHANGE_MILLIS;
     private boolean isAsking;
 
@@ -89,14 +89,15 @@ private final Map<String, Integer> counts = new TreeMap<>();
         count("lives");
         String name = "group " + number + " in life " + counts.get("lives");
         Ledger ledger = new Ledger(name, host::fail);
-LedgerPositions positions = new LedgerPositions(ledger, host::fail, this::count);
-lives.add(positions);
-return new GroupPlan(number, ENGINES.get(number % ENGINES.size()), founders, ledger, positions);
-}
+        LedgerPositions positions = new LedgerPositions(ledger, host::fail, this::count);
+        lives.add(positions);
+        return new GroupPlan(
+                number, ENGINES.get(number % ENGINES.size()), founders, ledger, positions);
+    }
 
-/** The positions of any life of any group. */
-LedgerPositions anyPositions(SimRandom drawn) {
-return lives.get(drawn.below(lives.size()));
+    /** The positions of any life of any group. */
+    LedgerPositions anyPositions(SimRandom drawn) {
+        return lives.get(drawn.below(lives.size()));
     }
 
     /** Plans the next change, if one is due. */

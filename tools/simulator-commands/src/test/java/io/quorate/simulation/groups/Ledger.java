@@ -2,6 +2,7 @@ package io.quorate.simulation.groups;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Codec;
+import io.quorate.api.FeedSource;
 import io.quorate.api.NodeId;
 import io.quorate.api.TypedStateMachine;
 import java.io.DataInputStream;
@@ -12,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import io.quorate.api.FeedSource;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -42,11 +42,13 @@ public final class Ledger {
     }
 
     /** The command with this number, from 1 up; empty if there is none. */
-Optional<Bytes> command(int number) {
-return number > commands.size() ? Optional.empty() : Optional.of(Bytes.utf8(commands.get(number - 1)));
-}
+    Optional<Bytes> command(int number) {
+        return number > commands.size()
+                ? Optional.empty()
+                : Optional.of(Bytes.utf8(commands.get(number - 1)));
+    }
 
-public int size() {
+    public int size() {
         return commands.size();
     }
 
@@ -100,12 +102,12 @@ public int size() {
         }
 
         /** Small, so that slow readers lose their places. */
-@Override
-public long feedBytesMax() {
-return 8 << 10;
-}
+        @Override
+        public long feedBytesMax() {
+            return 8 << 10;
+        }
 
-/** Whether the replica belongs to the life that its node takes it for. */
+        /** Whether the replica belongs to the life that its node takes it for. */
         boolean isCertain() {
             return !mayBeOutdated.getAsBoolean();
         }

@@ -3,6 +3,7 @@ package io.quorate.simulation.groups;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.ReplicaRuntime;
@@ -11,11 +12,10 @@ import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
+import io.quorate.testkit.submit.FeedReaders;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import io.quorate.api.Positioned;
-import io.quorate.testkit.submit.FeedReaders;
 
 /**
  * Uses one open replica, with pauses in which the group may sleep. Group 1 is busy, to fill the
@@ -36,7 +36,7 @@ final class ReplicaClient {
     private final NodeTransport transport;
     private final SimRandom random;
     private FeedReaders<Integer>.Reader reader;
-private int pending;
+    private int pending;
     private boolean hasLastWrite;
 
     ReplicaClient(
@@ -82,7 +82,7 @@ private int pending;
             return;
         }
         follow();
-hasLastWrite &= world.isAsking();
+        hasLastWrite &= world.isAsking();
         if (world.isAsking() && !hasLastWrite && pending == 0) {
             write();
         } else if (!host.haveFaultsStopped()
@@ -95,22 +95,24 @@ hasLastWrite &= world.isAsking();
     }
 
     private void follow() {
-if (reader == null || reader.hasFailed() || (!host.haveFaultsStopped() && random.chance(0.02))) {
-if (reader != null) {
-reader.cancel();
-}
-reader = plan.positions.readers().follow(host, group.sessions(), state::count, random);
-}
-}
+        if (reader == null
+                || reader.hasFailed()
+                || (!host.haveFaultsStopped() && random.chance(0.02))) {
+            if (reader != null) {
+                reader.cancel();
+            }
+            reader = plan.positions.readers().follow(host, group.sessions(), state::count, random);
+        }
+    }
 
-private void request(int drawn) {
+    private void request(int drawn) {
         if (drawn < 20) {
             write();
         } else if (drawn < 23) {
-readAt(plan.positions);
-readAt(world.anyPositions(random));
-} else if (drawn < 28) {
-read(ReadMode.LEASE);
+            readAt(plan.positions);
+            readAt(world.anyPositions(random));
+        } else if (drawn < 28) {
+            read(ReadMode.LEASE);
         } else if (drawn < 32) {
             read(ReadMode.LINEARIZABLE);
         } else if (drawn < 37) {
@@ -142,37 +144,51 @@ read(ReadMode.LEASE);
     }
 
     private CompletionStage<Bytes> submitWithPosition(Bytes command) {
-return group.sessions().submitWithPosition(null, command).thenApply(result -> {
-plan.positions.onWritten(state.decodeResult(result.value()).intValue(), result.position());
-return result.value();
-});
-}
+        return group.sessions()
+                .submitWithPosition(null, command)
+                .thenApply(
+                        result -> {
+                            plan.positions.onWritten(
+                                    state.decodeResult(result.value()).intValue(),
+                                    result.position());
+                            return result.value();
+                        });
+    }
 
-/** Reads at the latest position of a life, which only a replica of that life may accept. */
-private void readAt(LedgerPositions life) {
-Positioned<Integer> latest = life.latest();
-if (latest.value() == 0) {
-return;
-}
-boolean isOwn = life.equals(plan.positions);
-ReplicaRuntime.Positions positions = group.sessions().positions();
-pending++;
-positions.await(latest.position()).thenAccept(result -> {
-pending--;
-boolean isReady = result instanceof ReadResult.Ready;
-boolean isForeign = result instanceof ReadResult.Refused refused && refused.error() instanceof ConsensusError.Mismatch;
-if (isOwn ? isForeign : isReady) {
-host.fail("node " + host.id() + " mistakes the life of a position, in group " + plan.number);
-} else if (isReady) {
-world.count("reads at positions");
-plan.ledger.onRead(host.id(), latest.value(), state.count());
-} else if (isForeign) {
-world.count("foreign positions");
-}
-});
-}
+    /** Reads at the latest position of a life, which only a replica of that life may accept. */
+    private void readAt(LedgerPositions life) {
+        Positioned<Integer> latest = life.latest();
+        if (latest.value() == 0) {
+            return;
+        }
+        boolean isOwn = life.equals(plan.positions);
+        ReplicaRuntime.Positions positions = group.sessions().positions();
+        pending++;
+        positions
+                .await(latest.position())
+                .thenAccept(
+                        result -> {
+                            pending--;
+                            boolean isReady = result instanceof ReadResult.Ready;
+                            boolean isForeign =
+                                    result instanceof ReadResult.Refused refused
+                                            && refused.error() instanceof ConsensusError.Mismatch;
+                            if (isOwn ? isForeign : isReady) {
+                                host.fail(
+                                        "node "
+                                                + host.id()
+                                                + " mistakes the life of a position, in group "
+                                                + plan.number);
+                            } else if (isReady) {
+                                world.count("reads at positions");
+                                plan.ledger.onRead(host.id(), latest.value(), state.count());
+                            } else if (isForeign) {
+                                world.count("foreign positions");
+                            }
+                        });
+    }
 
-private void read(ReadMode mode) {
+    private void read(ReadMode mode) {
         int floor = plan.ledger.observed();
         pending++;
         group.sessions()
@@ -220,9 +236,9 @@ private void read(ReadMode mode) {
             return Optional.of("serves a write: " + group.engine().explain());
         }
         if (reader != null && !reader.hasPassed(plan.positions.latest().position())) {
-return Optional.of("has the latest command in its feed");
-}
-return isLed && group.isAsleep() && state.count() == plan.ledger.size()
+            return Optional.of("has the latest command in its feed");
+        }
+        return isLed && group.isAsleep() && state.count() == plan.ledger.size()
                 ? Optional.empty()
                 : Optional.of(
                         "sleeps with a leader and "
