@@ -284,8 +284,16 @@ public final class Replica implements AutoCloseable {
      */
     public <T extends @Nullable Object> CompletionStage<Positioned<T>> readAt(
             Position position, Supplier<T> query) {
-        Objects.requireNonNull(position, "position");
-        return readWhen(() -> sessions.positions().await(position), queries.positioned(query));
+        CompletableFuture<ReadResult> wait =
+                sessions.positions()
+                        .await(Objects.requireNonNull(position, "position"))
+                        .toCompletableFuture();
+        CompletionStage<Positioned<T>> read = readWhen(() -> wait, queries.positioned(query));
+        if (!wait.isDone()) {
+            // A caller who gives up makes room for other reads.
+            read.whenComplete((value, failure) -> wait.cancel(false));
+        }
+        return read;
     }
 
     CompletionStage<ReadResult> linearizable() {
