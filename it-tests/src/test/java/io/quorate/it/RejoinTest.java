@@ -5,21 +5,31 @@ import static io.quorate.it.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Envelope;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.api.Providers;
 import io.quorate.api.ReservedGroups;
+import io.quorate.api.Settings;
+import io.quorate.api.SnapshotStore;
+import io.quorate.api.Storage;
+import io.quorate.api.StorageContext;
+import io.quorate.api.StorageProvider;
 import io.quorate.api.Transport;
 import io.quorate.cli.local.Folders;
+import io.quorate.runtime.history.HistoryStore;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
@@ -121,6 +131,28 @@ class RejoinTest {
 
             assertThat(join(replaced).voters()).contains(THREE);
             assertThat(group.commandsAt(3)).containsExactly("a", "b");
+        }
+    }
+
+    @Test
+    void aStateWhoseRejoinIsUnfinishedDoesNotRun() throws Exception {
+        try (ReplicaGroup group = new ReplicaGroup(folder, "raft", "inmemory", same -> same)) {
+            StorageProvider wal = Providers.storages().named("wal");
+            StorageContext third =
+                    new StorageContext(
+                            new ClusterId("quorate"),
+                            THREE,
+                            "raft",
+                            group.folder(3),
+                            Settings.of(wal, ReplicaGroup.SMALL_SEGMENTS));
+            try (Storage storage = wal.open(third);
+                    SnapshotStore.Draft state = storage.snapshots(0).create(7, Bytes.EMPTY)) {
+                HistoryStore.reserveFor(UUID.randomUUID().toString(), storage);
+                state.publish();
+            }
+
+            assertThatThrownBy(() -> group.start(3))
+                    .hasMessageContaining("interrupted while it rejoined");
         }
     }
 

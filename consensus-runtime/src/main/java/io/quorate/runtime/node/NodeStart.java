@@ -8,7 +8,7 @@ import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.LaneSource;
-import io.quorate.runtime.repair.RepairedStart;
+import io.quorate.runtime.start.ReplicaStart;
 import io.quorate.runtime.storage.DamagedStorage;
 import io.quorate.runtime.storage.LogFormats;
 import io.quorate.runtime.storage.RepairableStorage;
@@ -64,7 +64,7 @@ public final class NodeStart {
     public GroupNode start() {
         try {
             boolean repairs = context.settings().bool(WalStorageProvider.REPAIR);
-            return RepairedStart.run(
+            return ReplicaStart.awaitRepaired(
                     this::startOnce, repairs ? Optional.of(this::repair) : Optional.empty());
         } catch (RuntimeException | Error e) {
             environment.lanes().close();

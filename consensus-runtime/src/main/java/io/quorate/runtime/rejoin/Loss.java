@@ -33,6 +33,12 @@ public record Loss(Optional<String> history, boolean hasData, Optional<JoinPoint
         return new Loss(store.id(), hasData, Optional.empty());
     }
 
+    /** Whether an interrupted rejoin has left a snapshot or a log, on which no engine may run. */
+    public static boolean hasPartOfState(Storage storage) {
+        return storage.snapshots(0).current().isPresent()
+                || storage.note(KEY).filter(Bytes::isEmpty).isPresent();
+    }
+
     /** Stores {@link #begun}. It must be emptied before the storage gets a log. */
     static void record(Optional<JoinPoint> begun, Storage storage) {
         storage.putNote(KEY, begun.map(JoinPoint::encode).orElse(Bytes.EMPTY));

@@ -34,14 +34,17 @@ public final class Opening {
     /**
      * Call it before anything runs on the storage.
      *
-     * @throws RuntimeException to end the attempt, if a rejoin into this storage was interrupted
+     * @throws RuntimeException to end the attempt, if a rejoin into this storage was interrupted,
+     *     and must go on first
      */
     public void check(Storage storage, HistoryStore history) {
         store = history;
         loss = Loss.of(storage, history);
-        isUnfinished = mayRejoin && history.interruptedJoin().isPresent();
-        if (isUnfinished) {
-            throw new ConsensusError.Invalid("the folder has an unfinished rejoin").asException();
+        isUnfinished = history.interruptedJoin().isPresent();
+        if (isUnfinished && (mayRejoin || Loss.hasPartOfState(storage))) {
+            throw new ConsensusError.Invalid(
+                            "this replica was interrupted while it rejoined, and no member that it reaches has it as a learner; start it again when they are up, after 'replace'")
+                    .asException();
         }
     }
 

@@ -128,6 +128,42 @@ public final class ReplicaStart<T> {
         }
     }
 
+    /**
+     * As {@link #await}, for what never rejoins, such as the log of a node with many groups.
+     *
+     * @param repair empty if repair is off
+     */
+    public static <T> T awaitRepaired(
+            Supplier<T> open, Optional<Consumer<ConsensusError.Corrupt>> repair) {
+        return await(new RepairOnly<>(open, repair), "start");
+    }
+
+    private record RepairOnly<T>(
+            Supplier<T> opens, Optional<Consumer<ConsensusError.Corrupt>> repairs)
+            implements Host<T> {
+
+        @Override
+        public T open(Opening opening) {
+            return opens.get();
+        }
+
+        @Override
+        public void close(T replica) {
+            throw new IllegalStateException("only a rejoin closes a replica");
+        }
+
+        @Override
+        public Optional<CompletionStage<?>> repair(ConsensusError.Corrupt damage) {
+            repairs.ifPresent(repair -> repair.accept(damage));
+            return repairs.map(done -> CompletableFuture.allOf());
+        }
+
+        @Override
+        public Optional<RejoinHost> rejoinHost() {
+            return Optional.empty();
+        }
+    }
+
     /** As {@link #await}, without blocking. The first step runs on the calling thread. */
     public static <T> CompletionStage<T> begin(Host<T> host, Environment environment) {
         ReplicaStart<T> start = new ReplicaStart<>(host, environment);
@@ -153,7 +189,7 @@ public final class ReplicaStart<T> {
     }
 
     private void onFailure(Opening opening, RuntimeException failure) {
-        if (opening.isUnfinished()) {
+        if (opening.isUnfinished() && rejoinHost.isPresent()) {
             rejoin(opening, this::open);
         } else if (errorOf(failure) instanceof ConsensusError.Corrupt damage
                 && repairs++ < REPAIRS_MAX) {

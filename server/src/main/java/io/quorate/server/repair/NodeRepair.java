@@ -12,7 +12,7 @@ import io.quorate.kv.KvStoreProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.repair.RepairableGroup;
-import io.quorate.runtime.repair.RepairedStart;
+import io.quorate.runtime.start.ReplicaStart;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
@@ -112,7 +112,7 @@ public final class NodeRepair {
             return;
         }
         try {
-            RepairedStart.run(this::checkedFiles, Optional.of(this::repairWithoutState));
+            ReplicaStart.awaitRepaired(this::checkedFiles, Optional.of(this::repairWithoutState));
         } finally {
             probes.stop();
         }
