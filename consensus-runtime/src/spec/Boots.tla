@@ -160,7 +160,7 @@ Copy ==
 RollBack == copy # NoDisk /\ MayTouch /\ Start(copy) /\ isIntact' = FALSE
 
 \* Replacement shows that the join point makes up for all earlier votes.
-\* Code: JoinPoint.writeTo Incarnations.replaceAt KnownBoots.replacingAt
+\* Code: JoinPoint.completeIn Incarnations.replaceAt KnownBoots.replacingAt
 Replace ==
     /\ "replace" \in Acts
     /\ Start([NewDisk(boot.id + 1) EXCEPT !.position = boot.id + 1,

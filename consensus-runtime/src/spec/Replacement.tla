@@ -98,7 +98,7 @@ Lose ==
     /\ UNCHANGED <<log, elected, early, fresh, conflict>>
 
 \* The node starts with a snapshot of a leader, and with that leader's epoch.
-\* Code: JoinPoint.take JoinPoint.requireLearner JoinPoint.writeTo
+\* Code: JoinPoint.take JoinPoint.requireLearner JoinPoint.completeIn
 Join(rival) ==
     /\ phase = "lost" /\ phase' = "replaced"
     /\ rival \in elected

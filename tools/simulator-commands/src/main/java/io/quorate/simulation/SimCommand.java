@@ -167,8 +167,9 @@ final class SimCommand implements Callable<Integer> {
     private Worlds withPeople(SimulatedEngine simulated, @Nullable Duration length) {
         PeopleSimulation simulation =
                 new PeopleSimulation(
-                        Providers.engines().named(engine),
-                        simulated,
+                        List.of(
+                                new PeopleSimulation.Engine(
+                                        Providers.engines().named(engine), simulated)),
                         length == null ? PeopleSimulation.TURMOIL : length,
                         List.of(Act.values()));
         return (one, traceLines) -> simulation.run(one, traceLines).report();

@@ -23,13 +23,31 @@ public final class PeopleWorlds {
         return run(seed, acts.stream().map(Act::valueOf).toList()).report().failure();
     }
 
+    /** As {@link #brokenRule(long, List)}, for {@link #replacing}. */
+    public static Optional<String> brokenRule(long seed) {
+        return replacing(seed).report().failure();
+    }
+
     static PeopleSimulation.Run run(long seed, List<Act> acts) {
-        return new PeopleSimulation(
-                        load(EngineProvider.class, seed),
-                        load(SimulatedEngine.class, seed),
-                        PeopleSimulation.TURMOIL,
-                        acts)
-                .run(seed, 0);
+        return run(seed, List.of(engine(seed)), acts);
+    }
+
+    /** A world whose operator replaces nodes. In every other one, the engine is changed too. */
+    static PeopleSimulation.Run replacing(long seed) {
+        return run(
+                seed,
+                seed % 4 < 2 ? List.of(engine(seed)) : List.of(engine(seed), engine(seed + 1)),
+                List.of(Act.REPLACE));
+    }
+
+    private static PeopleSimulation.Run run(
+            long seed, List<PeopleSimulation.Engine> engines, List<Act> acts) {
+        return new PeopleSimulation(engines, PeopleSimulation.TURMOIL, acts).run(seed, 0);
+    }
+
+    private static PeopleSimulation.Engine engine(long seed) {
+        return new PeopleSimulation.Engine(
+                load(EngineProvider.class, seed), load(SimulatedEngine.class, seed));
     }
 
     static String engineOf(long seed) {

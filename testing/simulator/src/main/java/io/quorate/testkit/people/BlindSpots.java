@@ -25,7 +25,7 @@ final class BlindSpots {
      * Whether a voter that is a quorum by itself has started from an old copy of its folder. It
      * decides without any message, so no peer can stop it in time.
      */
-    boolean isAloneAndOutdated(NodeProcess process) {
+    boolean isAloneAndOutdated(NodeReplica process) {
         ConsensusEngine engine = process.engine();
         List<NodeId> voters = engine.status().membership().voters();
         Set<NodeId> alone = Set.of(process.id());
@@ -45,39 +45,45 @@ final class BlindSpots {
      *
      * @param isWithoutHistory whether the message is the hello of a node without a history
      */
-    boolean keepsApart(NodeProcess sender, NodeProcess receiver, boolean isWithoutHistory) {
+    boolean keepsApart(
+            NodeReplica sender, NodeReplica receiver, boolean isWithoutHistory, int generation) {
         if (sender.lineage().isCloneOf(receiver.lineage())) {
             // A replacement stands in for every earlier storage of its node, also a clone's.
-            return sender.folder().isReplacement() || !knowsRival(receiver, sender);
+            return sender.folder().isReplacement()
+                    || !knowsRival(receiver.node().records(), sender);
         }
         boolean isOutdated =
                 !isCurrent(sender, sender.lineage())
                         || (!isWithoutHistory
                                 && !isCurrent(sender, receiver.lineage())
                                 && shareFounder(sender, receiver));
-        return isOutdated && !knowsRival(receiver, sender);
+        return isOutdated
+                && !knowsRival(
+                        generation == 1
+                                ? receiver.node().bootsOfNextGeneration()
+                                : receiver.node().records(),
+                        sender);
     }
 
     /** Whether a boot, which may have ended, was or is the rightful one of its node. */
-    private static boolean isCurrent(NodeProcess process, Lineage in) {
+    private static boolean isCurrent(NodeReplica process, Lineage in) {
         return process.folder().isCurrent(process.id(), in)
                 || (process.isDead()
                         && in.latestBoots(process.id()).stream()
                                 .allMatch(latest -> latest.continues(process.boot())));
     }
 
-    /** Whether a node has stored a boot of the sender's ID that the sender's folder never had. */
-    private boolean knowsRival(NodeProcess witness, NodeProcess sender) {
-        Bytes records = witness.node().records();
+    /** Whether records have a boot of the sender's ID that the sender's folder never had. */
+    private boolean knowsRival(Bytes records, NodeReplica sender) {
         return world.bootsOf(sender.id()).stream()
                 .anyMatch(boot -> !sender.folder().remembers(boot) && boot.isNamedIn(records));
     }
 
-    private static boolean shareFounder(NodeProcess one, NodeProcess other) {
+    private static boolean shareFounder(NodeReplica one, NodeReplica other) {
         return knowsHistoryOf(one, other) || knowsHistoryOf(other, one);
     }
 
-    private static boolean knowsHistoryOf(NodeProcess witness, NodeProcess other) {
+    private static boolean knowsHistoryOf(NodeReplica witness, NodeReplica other) {
         return other.gate()
                 .status()
                 .id()
@@ -88,14 +94,14 @@ final class BlindSpots {
     // ---- who has taken part ----
 
     /** Notes the other founders that a process names in its first hello with a history. */
-    void onHistory(NodeProcess process, Bytes hello) {
+    void onHistory(NodeReplica process, Bytes hello) {
         world.boots().stream()
                 .filter(boot -> !boot.node().equals(process.id()) && boot.isNamedIn(hello))
                 .forEach(process.lineage()::admit);
     }
 
     /** Notes a hello with a history, from which the receiver may learn of a founder's storage. */
-    void onHello(NodeProcess sender, NodeProcess receiver, Bytes hello) {
+    void onHello(NodeReplica sender, NodeReplica receiver, Bytes hello) {
         if (receiver.lineage().latestBoots(sender.id()).isEmpty()
                 && isFounder(sender, hello)
                 && shareFounder(sender, receiver)) {
@@ -104,13 +110,13 @@ final class BlindSpots {
     }
 
     /** A hello names its sender's storage, and once more if that is part of the history. */
-    private boolean isFounder(NodeProcess sender, Bytes hello) {
+    private boolean isFounder(NodeReplica sender, Bytes hello) {
         return world.bootsOf(sender.id()).stream()
                 .anyMatch(boot -> Boot.timesNamed(boot.id(), hello) > 1);
     }
 
     /** Notes that the receiver may store the sender's boot. */
-    void onContact(NodeProcess sender, NodeProcess receiver) {
+    void onContact(NodeReplica sender, NodeReplica receiver) {
         Lineage lineage = receiver.lineage();
         if (!sender.lineage().isCloneOf(lineage)
                 && sender.folder().isCurrent(sender.id(), lineage)) {

@@ -28,27 +28,29 @@ final class Clients {
         world.fleet().after(random.exponential(MEAN_INTERVAL_NANOS), this::start);
     }
 
-    private void write(NodeProcess at) {
+    private void write(NodeReplica at) {
         long command = ++commands;
         int floor = at.lineage().acknowledged();
+        long epoch = at.engine().status().epoch();
         at.lineage().onProposed(command);
         at.onAskedAsLeader();
         at.run(
                 () ->
                         at.engine()
                                 .propose(at.tally().encodeCommand(command))
-                                .thenAccept(result -> onWritten(at, floor, result)));
+                                .thenAccept(result -> onWritten(at, floor, epoch, result)));
     }
 
-    private void onWritten(NodeProcess at, int floor, ProposalResult result) {
+    private void onWritten(NodeReplica at, int floor, long epoch, ProposalResult result) {
         if (result instanceof ProposalResult.Decided decided && !at.isDead()) {
             int count = at.tally().decodeResult(decided.result()).intValue();
             world.fleet().count(Metric.OPS_DECIDED);
+            at.lineage().onWrittenIn(epoch);
             onAnswer(at, floor + 1, count);
         }
     }
 
-    private void read(NodeProcess at) {
+    private void read(NodeReplica at) {
         int floor = at.lineage().acknowledged();
         if (!at.isPaused()) {
             at.run(
@@ -59,14 +61,14 @@ final class Clients {
         }
     }
 
-    private void onRead(NodeProcess at, int floor, ReadResult result) {
+    private void onRead(NodeReplica at, int floor, ReadResult result) {
         if (result instanceof ReadResult.Ready && !at.isDead()) {
             world.fleet().count(Metric.READS_SERVED);
             onAnswer(at, floor, at.tally().count());
         }
     }
 
-    private static void onAnswer(NodeProcess at, int floor, int count) {
+    private static void onAnswer(NodeReplica at, int floor, int count) {
         if (count < floor) {
             at.fail("has lost an acknowledged write: it has " + count + " of " + floor);
         }

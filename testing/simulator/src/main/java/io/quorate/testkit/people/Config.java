@@ -61,12 +61,21 @@ record Config(
 
     /** The right config for a node, which is a learner unless it is among the members. */
     static Config right(Software software, FoundingRule rule, NodeId self, List<Member> members) {
+        return new Config(
+                including(self, members),
+                rule,
+                usualSettings(software, software.provider()),
+                LIMITS,
+                false);
+    }
+
+    static Map<String, String> usualSettings(Software software, Provider engine) {
         Map<String, String> settings = new TreeMap<>(USUAL);
-        settings.keySet().removeIf(key -> !has(software.provider(), key));
+        settings.keySet().removeIf(key -> !has(engine, key));
         if (!software.takesSnapshots()) {
             settings.keySet().removeIf(key -> key.startsWith("snapshot_"));
         }
-        return new Config(including(self, members), rule, settings, LIMITS, false);
+        return settings;
     }
 
     private static boolean has(Provider engine, String key) {

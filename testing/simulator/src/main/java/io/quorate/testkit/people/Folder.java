@@ -3,6 +3,8 @@ package io.quorate.testkit.people;
 import io.quorate.api.NodeId;
 import io.quorate.testkit.sim.SimDisk;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -20,6 +22,20 @@ final class Folder {
     private @Nullable NodeId owner;
     private boolean isReplacement;
 
+    /** Whether a rejoin has begun to delete the files. */
+    private boolean isBeingCleared;
+
+    /** The rejoin that writes this folder, until the node has started on the result. */
+    private @Nullable Rejoining rejoin;
+
+    /**
+     * A rejoin into a lineage.
+     *
+     * @param earlier the node's boots until it got its join point
+     * @param floor what the lineage had acknowledged before the node asked for that
+     */
+    record Rejoining(Lineage into, List<Boot> earlier, Lineage.Acknowledged floor) {}
+
     /** The files of a folder that is in no machine, with what is known about them. */
     record Copy(Folder folder, SimDisk.Image files) {
         static Copy empty() {
@@ -31,12 +47,41 @@ final class Folder {
         this.lineage = lineage;
     }
 
-    /** An empty folder that stands in for all earlier boots of its node. */
-    static Folder replacing(List<Boot> earlier, Lineage lineage) {
-        Folder folder = new Folder(lineage);
-        earlier.forEach(boot -> folder.boots.add(boot.serial()));
+    /** An empty folder, into which a rejoin writes. */
+    static Folder takenBy(Rejoining rejoin) {
+        Folder folder = new Folder(Lineage.empty());
+        folder.rejoin = rejoin;
+        return folder;
+    }
+
+    void beginClearing() {
+        isBeingCleared = true;
+    }
+
+    boolean isBeingCleared() {
+        return isBeingCleared;
+    }
+
+    boolean isRejoining() {
+        return rejoin != null && !isReplacement;
+    }
+
+    /** This folder once its rejoin is complete: it stands in for all earlier boots of its node. */
+    Folder rejoined() {
+        Rejoining done = Objects.requireNonNull(rejoin);
+        Folder folder = copyInto(done.into());
+        done.earlier().forEach(boot -> folder.boots.add(boot.serial()));
         folder.isReplacement = true;
         return folder;
+    }
+
+    /** What the folder must contain, if it is the result of a rejoin that has not run yet. */
+    Optional<Lineage.Acknowledged> uncheckedRejoin() {
+        return Optional.ofNullable(rejoin).filter(any -> isReplacement).map(Rejoining::floor);
+    }
+
+    void onRejoinChecked() {
+        rejoin = isReplacement ? null : rejoin;
     }
 
     Folder copy() {
@@ -49,6 +94,8 @@ final class Folder {
         copy.cutShort.addAll(cutShort);
         copy.owner = owner;
         copy.isReplacement = isReplacement;
+        copy.isBeingCleared = isBeingCleared;
+        copy.rejoin = rejoin;
         return copy;
     }
 
@@ -97,9 +144,17 @@ final class Folder {
         return boots.contains(boot.serial());
     }
 
+    boolean hasAllOf(Boot boot) {
+        return remembers(boot) && !cutShort.contains(boot.serial());
+    }
+
+    void standInFor(Boot boot) {
+        boots.add(boot.serial());
+        cutShort.remove(boot.serial());
+    }
+
     /** Whether the folder has all that {@code node} has told the other nodes of a lineage. */
     boolean isCurrent(NodeId node, Lineage of) {
-        return of.latestBoots(node).stream()
-                .allMatch(latest -> remembers(latest) && !cutShort.contains(latest.serial()));
+        return of.latestBoots(node).stream().allMatch(this::hasAllOf);
     }
 }

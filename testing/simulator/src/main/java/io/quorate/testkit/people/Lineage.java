@@ -37,12 +37,23 @@ final class Lineage {
     /** The changes of the members that were requested, and may have taken effect. */
     private final List<MembershipChange> openChanges = new ArrayList<>();
 
+    /** The boots that have sent anything after the change of the engine. */
+    private final Set<Integer> inNextGeneration = new TreeSet<>();
+
     private @Nullable Membership members;
     private @Nullable Lineage dissolvedInto;
     private int acknowledged;
 
+    /** The highest epoch in which a write was acknowledged. */
+    private long epoch;
+
     /** Whether a leader has used, or may have proposed, other quorums than majorities. */
     private boolean hasOtherQuorums;
+
+    /** The number of the acknowledged commands, and the highest epoch of any. */
+    record Acknowledged(int commands, long epoch) {
+        static final Acknowledged NOTHING = new Acknowledged(0, 0);
+    }
 
     private Lineage(List<Long> digests, @Nullable Lineage original) {
         this.digests = new ArrayList<>(digests);
@@ -127,6 +138,20 @@ final class Lineage {
         }
     }
 
+    /** Makes a boot the only latest one of its node. */
+    void supersede(Boot boot) {
+        latestBoots.removeIf(known -> known.node().equals(boot.node()));
+        latestBoots.add(boot);
+    }
+
+    void onHeardInNextGeneration(Boot boot) {
+        inNextGeneration.add(boot.serial());
+    }
+
+    boolean hasHeardInNextGeneration(Boot boot) {
+        return inNextGeneration.contains(boot.serial());
+    }
+
     private void add(Boot boot) {
         if (latestBoots(boot.node()).stream().noneMatch(known -> known.continues(boot))) {
             latestBoots.removeIf(
@@ -164,6 +189,14 @@ final class Lineage {
     /** The most commands that a client knows to be applied. */
     int acknowledged() {
         return acknowledged;
+    }
+
+    Acknowledged acknowledgedSoFar() {
+        return new Acknowledged(acknowledged, epoch);
+    }
+
+    void onWrittenIn(long leaderEpoch) {
+        epoch = Math.max(epoch, leaderEpoch);
     }
 
     void onAcknowledged(int count) {

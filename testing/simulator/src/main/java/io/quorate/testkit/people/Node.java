@@ -30,6 +30,7 @@ final class Node extends Computer {
     private Config config;
     private boolean isWanted;
     private long startAt;
+    private int processes;
     private @Nullable NodeProcess process;
 
     Node(PeopleWorld world, Site site, int index, NodeId id) {
@@ -67,9 +68,9 @@ final class Node extends Computer {
         return process;
     }
 
-    /** The process, if its engine has started. */
-    Optional<NodeProcess> running() {
-        return Optional.ofNullable(process).filter(NodeProcess::isStarted);
+    /** The replica, if its engine has started. */
+    Optional<NodeReplica> running() {
+        return Optional.ofNullable(process).flatMap(NodeProcess::running);
     }
 
     /** Whether the node's folder has all that it ever told its lineage. */
@@ -80,6 +81,11 @@ final class Node extends Computer {
     /** The node's metadata records, as they are on its disk. */
     Bytes records() {
         return disk().peek("note-");
+    }
+
+    /** The record of the boots that the node has met since the change of the engine. */
+    Bytes bootsOfNextGeneration() {
+        return disk().peek("note-" + (1 << 16));
     }
 
     // ---- addresses ----
@@ -105,7 +111,7 @@ final class Node extends Computer {
 
     /** Copies the folder, while the node runs or not. */
     Folder.Copy copyFolder() {
-        Folder copy = process == null ? folder.copy() : folder.copyDuring(process.boot());
+        Folder copy = running().map(open -> folder.copyDuring(open.boot())).orElseGet(folder::copy);
         return new Folder.Copy(copy, disk().image());
     }
 
@@ -116,6 +122,24 @@ final class Node extends Computer {
         disk().restore(next.files());
         folder = next.folder().copy();
         return former;
+    }
+
+    /** Notes that a rejoin has deleted the folder's files. */
+    void onCleared(Folder.Rejoining rejoin) {
+        folder = Folder.takenBy(rejoin);
+    }
+
+    /** Finds out how far a rejoin has come with the folder. */
+    void inspectFolder() {
+        if (folder.isBeingCleared() && world.software().hasNoStorage(this)) {
+            folder = Folder.Copy.empty().folder();
+        } else if (folder.isRejoining() && world.software().isReplacement(this)) {
+            folder = folder.rejoined();
+        }
+    }
+
+    boolean isRejoining() {
+        return process != null && process.rejoin().isRunning();
     }
 
     /** Restarts the node with another config. */
@@ -158,6 +182,7 @@ final class Node extends Computer {
     void onEnded(CrashMode mode, boolean hasRefused) {
         process = null;
         goDown(mode);
+        inspectFolder();
         if (hasRefused) {
             startAfter(REFUSED_RESTART_NANOS);
         } else {
@@ -179,7 +204,7 @@ final class Node extends Computer {
 
     private void startIfDue() {
         if (isWanted && process == null && world.fleet().now() >= startAt) {
-            process = new NodeProcess(world, this, world.newBoot(folder, id));
+            process = new NodeProcess(world, this, processes++);
             process.start();
         }
     }

@@ -1,66 +1,49 @@
 package io.quorate.testkit.people;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
-import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.EngineEvent;
 import io.quorate.api.Envelope;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
-import io.quorate.api.Storage;
-import io.quorate.runtime.group.Group;
-import io.quorate.runtime.history.HistoryGate;
-import io.quorate.runtime.history.HistoryStore;
+import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.host.BootTokens;
-import io.quorate.runtime.host.Incarnations;
+import io.quorate.runtime.rejoin.RejoinHost;
+import io.quorate.runtime.start.Opening;
+import io.quorate.runtime.start.ReplicaStart;
 import io.quorate.testkit.sim.Computer;
 import io.quorate.testkit.sim.ComputerProcess;
 import io.quorate.testkit.sim.CrashMode;
 import io.quorate.testkit.sim.Fault;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One boot of a {@link Node}: the real storage, gate and engine, put together as a server or an
- * application does it.
+ * One process of a {@link Node}. It runs the real {@link ReplicaStart}, which may open the folder
+ * more than once, each time as a new {@link NodeReplica}, and rejoin in between.
  */
-final class NodeProcess extends ComputerProcess {
+final class NodeProcess extends ComputerProcess implements ReplicaStart.Host<NodeReplica> {
 
     private final PeopleWorld world;
     private final Node node;
-    private final Folder folder;
-    private final Config config;
-    private final Boot boot;
-    private final Tally tally;
-    private final FoundingCheck founding;
+    private final SimRejoin rejoin;
 
-    /** The hellos that this process has sent while it had no history. */
-    private final Set<Bytes> hellosWithoutHistory = new HashSet<>();
+    /** The latest opening of the folder, which may be closed. */
+    private @Nullable NodeReplica replica;
 
-    private @Nullable Parts parts;
-    private boolean hasHistory;
+    private UUID token = new UUID(0, 0);
     private boolean hasRefused;
-    private boolean wasAdmitted;
 
-    private record Parts(Storage storage, HistoryGate gate, Group group) {}
-
-    NodeProcess(PeopleWorld world, Node node, Boot boot) {
-        super(world.fleet(), node, boot.serial(), node.config().members());
+    NodeProcess(PeopleWorld world, Node node, int serial) {
+        super(world.fleet(), node, serial, node.config().members());
         this.world = world;
         this.node = node;
-        this.folder = node.folder();
-        this.config = node.config();
-        this.boot = boot;
-        this.tally = new Tally(folder, this::fail);
-        this.founding = new FoundingCheck(node.id(), config);
+        this.rejoin = new SimRejoin(world, node, this);
     }
 
     @Override
@@ -68,37 +51,18 @@ final class NodeProcess extends ComputerProcess {
         return node.id();
     }
 
-    Node node() {
-        return node;
-    }
-
-    Folder folder() {
-        return folder;
-    }
-
-    Lineage lineage() {
-        return folder.lineage();
-    }
-
-    Boot boot() {
-        return boot;
-    }
-
-    Tally tally() {
-        return tally;
-    }
-
-    ConsensusEngine engine() {
-        return Objects.requireNonNull(parts).group().engine();
-    }
-
-    HistoryGate gate() {
-        return Objects.requireNonNull(parts).gate();
+    /** The replica, if its engine has started. */
+    Optional<NodeReplica> running() {
+        return Optional.ofNullable(replica).filter(NodeReplica::isStarted);
     }
 
     @Override
     public boolean isStarted() {
-        return parts != null && !isDead();
+        return running().isPresent();
+    }
+
+    SimRejoin rejoin() {
+        return rejoin;
     }
 
     /** Fails the world for what this process does, as a clause without a subject. */
@@ -111,71 +75,72 @@ final class NodeProcess extends ComputerProcess {
     // ---- starting and stopping ----
 
     void start() {
-        world.onStarting(this);
-        node.log("starts as " + boot.id() + " with " + config);
         boot(
-                () -> {
-                    try {
-                        open();
-                    } catch (ConsensusException e) {
-                        onFailed(e.error());
-                    }
-                });
+                () ->
+                        ReplicaStart.begin(
+                                        this,
+                                        new ReplicaStart.Environment(
+                                                newLanes()::loop, this::newLanes, world::newId))
+                                .whenComplete((started, failure) -> onStarted(failure)));
     }
 
-    private void open() {
-        Software software = world.software();
-        Storage storage = software.open(node.disk(), id(), newDiskLane(), boot.id());
-        folder.belongTo(id());
-        HistoryGate.Setup setup =
-                new HistoryGate.Setup(
-                        Software.CLUSTER,
-                        config.members(),
-                        software.groupSettings(config),
-                        config.rule(),
-                        problem -> node.log(problem.description()));
-        HistoryStore store = HistoryStore.ofGroup(id(), storage, Set.of(), software.isServer());
-        boolean wasEmpty = store.isEmpty();
-        HistoryGate gate = HistoryGate.open(setup, store, transport(), newLanes());
-        if (wasEmpty && !store.isEmpty()) {
-            folder.beginOwnLineage();
+    private void onStarted(@Nullable Throwable failure) {
+        if (failure == null) {
+            return;
         }
-        Group group = software.group(this, config, gate, storage);
-        ConsensusEngine engine = group.engine();
-        engine.addListener(this::onEvent);
-        group.start();
-        gate.guard(() -> engine.status().membership(), group::stopFor);
-        gate.start();
-        parts = new Parts(storage, gate, group);
-        hasHistory = gate.status().id().isPresent();
-        if (world.blindSpots().isAloneAndOutdated(this)) {
-            refuse();
+        Throwable cause = FutureFailure.of(failure);
+        if (cause instanceof ConsensusException known) {
+            onFailed(known.error());
+        } else {
+            fail("cannot start: " + cause + " at " + List.of(cause.getStackTrace()));
         }
     }
 
     @Override
-    public void stop() {
-        Parts open = parts;
-        if (open != null) {
-            run(
-                    () -> {
-                        open.group().close();
-                        open.gate().close();
-                        open.storage().close();
-                    });
+    public NodeReplica open(Opening opening) {
+        rejoin.onOpening();
+        Boot boot = world.newBoot(node.folder(), id());
+        NodeReplica opened = new NodeReplica(world, node, this, boot);
+        replica = opened;
+        present(BootTokens.of(boot.id()));
+        world.onStarting(opened);
+        node.log("starts as " + boot.id() + " with " + node.config());
+        opened.open(opening);
+        if (world.blindSpots().isAloneAndOutdated(opened)) {
+            refuse();
         }
+        return opened;
+    }
+
+    @Override
+    public void close(NodeReplica lost) {
+        lost.close();
+    }
+
+    @Override
+    public Optional<CompletionStage<?>> repair(ConsensusError.Corrupt damage) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<RejoinHost> rejoinHost() {
+        return Optional.of(rejoin);
+    }
+
+    @Override
+    public void stop() {
+        running().ifPresent(open -> run(open::close));
         if (!isDead()) {
             end(CrashMode.KEEP_ALL);
         }
     }
 
-    private void onEvent(EngineEvent event) {
-        if (event.kind() == EngineEvent.Kind.FAILED) {
-            world.fleet().after(1, () -> engine().status().failure().ifPresent(this::onFailed));
-        }
+    /** Crashes the process before the {@code effects}-th of its next messages and writes. */
+    void dieSoon(int effects) {
+        dieAtEffect(effects, false);
     }
 
-    private void onFailed(ConsensusError error) {
+    void onFailed(ConsensusError error) {
         if (isDead()) {
             return;
         }
@@ -188,25 +153,11 @@ final class NodeProcess extends ComputerProcess {
             end(node.drawCrashMode());
             return;
         }
-        if (!hasCause(error)) {
+        if (!Objects.requireNonNull(replica).hasCause(error)) {
             fail("is intact, but stops: " + error.message());
         }
         world.count("refusals for " + error.getClass().getSimpleName());
         refuse();
-    }
-
-    /** Whether the operator has done something to this node that explains its refusal. */
-    private boolean hasCause(ConsensusError error) {
-        if (error instanceof ConsensusError.Amnesia) {
-            // Without a history, a node stores no verdict and has nothing to lose.
-            return !node.isIntact() || (parts != null && gate().status().id().isEmpty());
-        }
-        if (error instanceof ConsensusError.Mismatch) {
-            return folder.isOfAnother(id()) || parts == null;
-        }
-        // Once other quorums are around, a history may have begun with them.
-        return error instanceof ConsensusError.Invalid
-                && (config.isEdited() || world.counts().containsKey(Act.EDIT_QUORUMS.name()));
     }
 
     private void refuse() {
@@ -217,27 +168,20 @@ final class NodeProcess extends ComputerProcess {
     @Override
     protected void onEnded(CrashMode mode) {
         node.onEnded(mode, hasRefused);
-    }
-
-    /** Notes the members and quorums of this process, which is asked as a leader. */
-    void onAskedAsLeader() {
-        lineage().onLeader(engine().status().membership());
-        if (config.hasOtherQuorums()) {
-            lineage().onOtherQuorums();
-        }
-    }
-
-    /** Gives the operator's word that a majority may found a history. */
-    void requestFounding() {
-        founding.onRequested();
-        run(gate()::found);
+        rejoin.onEnded(hasRefused);
     }
 
     // ---- messages ----
 
+    /** Prepares the transport for its next user, who presents this token. */
+    void present(UUID next) {
+        token = next;
+        transport().updatePeers(node.config().members());
+    }
+
     @Override
     protected UUID bootToken() {
-        return BootTokens.of(boot.id());
+        return token;
     }
 
     @Override
@@ -254,62 +198,24 @@ final class NodeProcess extends ComputerProcess {
 
     @Override
     protected void onSend(Envelope envelope) {
-        if (envelope.group() != ReservedGroups.HISTORY) {
-            if (isProtocol(envelope) && !wasAdmitted && !node.isIntact()) {
-                fail("has lost data, but takes part in the protocol");
-            }
-        } else if (gate().status().id().isEmpty()) {
-            hellosWithoutHistory.add(envelope.payload());
-        } else if (!hasHistory) {
-            hasHistory = true;
-            node.log("has the history " + gate().status().id().orElseThrow());
-            founding.onHistory().ifPresent(this::fail);
-            world.blindSpots().onHistory(this, envelope.payload());
+        if (envelope.group() == ReservedGroups.REJOIN) {
+            rejoin.onSend(envelope);
+        } else if (replica != null && !replica.isDead()) {
+            replica.onSend(envelope);
         }
-    }
-
-    private static boolean isProtocol(Envelope envelope) {
-        return envelope.generation() == 0 && !Incarnations.isHandshake(envelope);
     }
 
     @Override
     protected boolean receive(Channel channel, Envelope envelope, UUID presented) {
-        NodeProcess sender = world.senderOf(presented);
-        if (!isStarted()) {
-            return false;
-        }
-        boolean isHello = envelope.group() == ReservedGroups.HISTORY;
-        boolean isEmpty = isHello && sender.hellosWithoutHistory.contains(envelope.payload());
-        if (world.blindSpots().keepsApart(sender, this, isEmpty)) {
-            world.count("messages kept from a node that could not know better");
-            return false;
-        }
-        if (isHello) {
-            founding.onHello(sender.id(), isEmpty);
-            if (!isEmpty) {
-                world.blindSpots().onHello(sender, this, envelope.payload());
+        // A process that rejoins has no folder open, so nothing about it must be withheld.
+        Optional<NodeReplica> sender = world.senderOf(presented);
+        if (envelope.group() == ReservedGroups.REJOIN) {
+            sender.ifPresent(rejoin::onAnswerFrom);
+        } else if (sender.isPresent() && isStarted()) {
+            if (!running().orElseThrow().mayReceive(sender.get(), envelope)) {
+                return false;
             }
         }
         return super.receive(channel, envelope, presented);
-    }
-
-    /** Notes that this boot rightfully takes part in a lineage. */
-    void admitTo(Lineage lineage) {
-        wasAdmitted = true;
-        lineage.admit(boot);
-    }
-
-    /** Called for each envelope that the gate lets through. */
-    void onDelivered(UUID presented) {
-        NodeProcess sender = world.senderOf(presented);
-        lineage().meet(sender.lineage());
-        world.blindSpots().onContact(sender, this);
-    }
-
-    String explain() {
-        return engine().explain()
-                + gate().status().problems().stream()
-                        .map(problem -> ", " + problem.description())
-                        .collect(Collectors.joining());
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.testkit.people;
 
-import io.quorate.api.EngineProvider;
 import io.quorate.api.FoundingRule;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.host.BootTokens;
@@ -9,14 +8,13 @@ import io.quorate.testkit.sim.Fleet;
 import io.quorate.testkit.sim.SimOptions;
 import io.quorate.testkit.sim.SimRandom;
 import io.quorate.testkit.sim.SimReport;
-import io.quorate.testkit.sim.SimulatedEngine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -37,18 +35,19 @@ final class PeopleWorld {
     private final Fleet fleet;
     private final Software software;
     private final SimRandom ids;
+    private final Saboteur saboteur;
     private final BlindSpots blindSpots = new BlindSpots(this);
     private final List<Site> sites = new ArrayList<>();
     private final List<Node> nodes = new ArrayList<>();
     private final List<Boot> boots = new ArrayList<>();
-    private final Map<UUID, NodeProcess> byToken = new HashMap<>();
+    private final Map<UUID, NodeReplica> byToken = new HashMap<>();
 
     /** The folders that each node has had, and the copies made of them. */
     private final Map<Node, List<Folder.Copy>> shelf = new HashMap<>();
 
     private final SortedMap<String, Integer> counts = new TreeMap<>();
 
-    PeopleWorld(EngineProvider provider, SimulatedEngine simulated, long seed, int traceLines) {
+    PeopleWorld(List<PeopleSimulation.Engine> engines, long seed, int traceLines) {
         SimRandom random = new SimRandom(seed).split("people");
         int founders = Lists.any(FOUNDERS, random);
         int perSite = Math.max(3, founders + 1) + 1;
@@ -57,7 +56,8 @@ final class PeopleWorld {
         SimOptions options =
                 SimOptions.DEFAULT.withNodes(2 * perSite, 2 * perSite).withFaults(faults);
         this.fleet = new Fleet(options, seed, traceLines);
-        this.software = new Software(provider, simulated, random.chance(0.7), random.chance(0.5));
+        this.software = new Software(engines, random.chance(0.7), random.chance(0.5));
+        this.saboteur = new Saboteur(this);
         this.ids = random.split("ids");
         for (String name : List.of("production", "staging")) {
             FoundingRule rule = Lists.any(List.of(FoundingRule.values()), random);
@@ -99,6 +99,10 @@ final class PeopleWorld {
         return blindSpots;
     }
 
+    Saboteur saboteur() {
+        return saboteur;
+    }
+
     List<Site> sites() {
         return sites;
     }
@@ -111,8 +115,12 @@ final class PeopleWorld {
         return nodes;
     }
 
+    UUID newId() {
+        return new UUID(ids.nextLong(), ids.nextLong());
+    }
+
     Boot newBoot(Folder folder, NodeId node) {
-        Boot boot = folder.open(boots.size(), node, new UUID(ids.nextLong(), ids.nextLong()));
+        Boot boot = folder.open(boots.size(), node, newId());
         boots.add(boot);
         return boot;
     }
@@ -125,13 +133,13 @@ final class PeopleWorld {
         return boots.stream().filter(boot -> boot.node().equals(node)).toList();
     }
 
-    void onStarting(NodeProcess process) {
+    void onStarting(NodeReplica process) {
         byToken.put(BootTokens.of(process.boot().id()), process);
     }
 
-    /** The process, running or not, that presents a token. */
-    NodeProcess senderOf(UUID token) {
-        return Objects.requireNonNull(byToken.get(token));
+    /** The replica, running or not, that presents a token; empty for the token of a rejoin. */
+    Optional<NodeReplica> senderOf(UUID token) {
+        return Optional.ofNullable(byToken.get(token));
     }
 
     void shelve(Node node, Folder.Copy folder) {

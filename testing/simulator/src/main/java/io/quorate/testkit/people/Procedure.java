@@ -3,12 +3,9 @@ package io.quorate.testkit.people;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
-import io.quorate.runtime.generation.JoinPoint;
-import io.quorate.runtime.generation.SwitchableEngine;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.quorate.testkit.sim.SimRandom;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,19 +20,23 @@ final class Procedure {
 
     private static final long RETRY_NANOS = 100_000_000;
 
+    /** How long the operator lets a node try with its old files. Its peers may not notice them. */
+    private static final long OLD_FILES_NANOS = 6_000_000_000L;
+
     private final PeopleWorld world;
     private final Node node;
     private final Lineage lineage;
     private final String outcome;
     private final Deque<Step> steps = new ArrayDeque<>();
     private boolean isAbandoned;
+    private long restartNanos;
 
     /** The leader that has yet to answer. */
-    private @Nullable NodeProcess asked;
+    private @Nullable NodeReplica asked;
 
     /** A request to the leader; its result is what the operator does after it has succeeded. */
     private interface Step {
-        CompletionStage<Runnable> tryAt(NodeProcess leader);
+        CompletionStage<Runnable> tryAt(NodeReplica leader);
     }
 
     private Procedure(PeopleWorld world, Node node, Lineage lineage, String outcome) {
@@ -64,11 +65,12 @@ final class Procedure {
         return removal.begin();
     }
 
-    /** Makes a node a learner, gives it a new folder from a join point, and lets it vote again. */
+    /** Makes a node a learner, starts it on a folder that has lost data, and lets it vote again. */
     static Procedure replace(PeopleWorld world, Node node, Lineage lineage) {
         Procedure replacing = new Procedure(world, node, lineage, "nodes replaced");
         replacing.steps.add(replacing.becomes(Member.Role.LEARNER));
-        replacing.steps.add(replacing::fetchJoinPoint);
+        replacing.steps.add(replacing::restartWithLoss);
+        replacing.steps.add(replacing::awaitRejoin);
         replacing.steps.add(replacing.becomes(Member.Role.VOTER));
         return replacing.begin();
     }
@@ -97,7 +99,7 @@ final class Procedure {
         world.fleet().after(RETRY_NANOS, this::poll);
     }
 
-    private void ask(NodeProcess leader) {
+    private void ask(NodeReplica leader) {
         asked = leader;
         leader.run(
                 () ->
@@ -114,7 +116,7 @@ final class Procedure {
                                                                                 failure))));
     }
 
-    private void onAnswer(NodeProcess from, Runnable then, @Nullable Throwable failure) {
+    private void onAnswer(NodeReplica from, Runnable then, @Nullable Throwable failure) {
         if (from != asked || from.isDead() || isAbandoned) {
             return;
         }
@@ -132,7 +134,7 @@ final class Procedure {
 
     // ---- the steps ----
 
-    private CompletionStage<Runnable> startBeside(NodeProcess leader, Member.Role listedAs) {
+    private CompletionStage<Runnable> startBeside(NodeReplica leader, Member.Role listedAs) {
         List<Member> list = Lists.with(membersAt(leader).members(), node.id(), listedAs);
         return CompletableFuture.completedFuture(
                 () -> {
@@ -145,11 +147,11 @@ final class Procedure {
         return leader -> change(leader, members -> Lists.with(members, node.id(), role));
     }
 
-    private static Membership membersAt(NodeProcess leader) {
+    private static Membership membersAt(NodeReplica leader) {
         return leader.engine().status().membership();
     }
 
-    private CompletionStage<Runnable> change(NodeProcess leader, UnaryOperator<List<Member>> edit) {
+    private CompletionStage<Runnable> change(NodeReplica leader, UnaryOperator<List<Member>> edit) {
         Membership current = membersAt(leader);
         List<Member> next = edit.apply(current.members());
         if (next.stream().noneMatch(Member::isVoter)) {
@@ -164,34 +166,56 @@ final class Procedure {
                 .thenApply(confirmed -> () -> leader.lineage().onChanged(confirmed));
     }
 
-    private CompletionStage<Runnable> fetchJoinPoint(NodeProcess leader) {
-        SwitchableEngine engine = (SwitchableEngine) leader.engine();
+    private CompletionStage<Runnable> restartWithLoss(NodeReplica leader) {
         if (leader.node() == node) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException("the node still leads"));
         }
+        List<Member> members =
+                Lists.with(membersAt(leader).members(), node.id(), Member.Role.VOTER);
+        return CompletableFuture.completedFuture(
+                () -> {
+                    node.configure(node.site().config(node.id(), members));
+                    restartWith(lostFolder());
+                });
+    }
+
+    /** The node's folder if that is outdated, or else an older copy or an empty one. */
+    private Folder.Copy lostFolder() {
         node.stop();
-        return JoinPoint.take(engine, world.software().engines(), node.id())
-                .thenApply(
-                        point -> {
-                            byte[] state = stateOf(engine, point);
-                            return () -> install(leader, point, state);
-                        });
-    }
-
-    private static byte[] stateOf(SwitchableEngine engine, JoinPoint point) {
-        try (InputStream in = engine.snapshots(point.generation()).open(point.snapshot())) {
-            return in.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        List<Folder.Copy> copies = new ArrayList<>(List.of(node.copyFolder()));
+        if (node.isIntact()) {
+            copies.addAll(world.shelfOf(node));
         }
+        copies.removeIf(copy -> !isOutdated(copy.folder()));
+        SimRandom random = world.fleet().random("replacements").split(world.fleet().now());
+        return copies.isEmpty() || random.chance(0.4)
+                ? Folder.Copy.empty()
+                : Lists.any(copies, random);
     }
 
-    private void install(NodeProcess leader, JoinPoint point, byte[] state) {
-        node.log("gets a folder from the join point " + point.snapshot().position());
-        JoinPoint received = JoinPoint.decode(point.encode());
-        Folder.Copy folder = new Tools(world).replacement(node, leader, received, state);
+    private boolean isOutdated(Folder folder) {
+        return folder.lineage() == lineage.current()
+                && !folder.isOfAnother(node.id())
+                && !folder.isCurrent(node.id(), lineage.current());
+    }
+
+    private void restartWith(Folder.Copy folder) {
+        restartNanos = world.fleet().now();
         world.shelve(node, node.exchangeFolder(folder));
         node.start();
+    }
+
+    /** The node is promoted as soon as it runs, which is earlier than {@code replace} does it. */
+    private CompletionStage<Runnable> awaitRejoin(NodeReplica leader) {
+        if (node.running().isPresent()
+                && node.isIntact()
+                && node.folder().lineage() == leader.lineage()) {
+            return CompletableFuture.completedFuture(() -> {});
+        }
+        if (world.fleet().now() - restartNanos > OLD_FILES_NANOS && !node.isRejoining()) {
+            world.fleet().after(0, () -> restartWith(Folder.Copy.empty()));
+        }
+        return CompletableFuture.failedFuture(new IllegalStateException("it has not rejoined"));
     }
 }

@@ -1,11 +1,16 @@
 package io.quorate.testkit.people;
 
+import io.quorate.api.Beginning;
 import io.quorate.api.Capability;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineProvider;
+import io.quorate.api.LogFormat;
+import io.quorate.api.Membership;
 import io.quorate.api.Setting;
+import io.quorate.api.Settings;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -41,6 +46,16 @@ record ProviderOnLanes(EngineProvider real, Function<EngineContext, ConsensusEng
     @Override
     public int protocolVersion() {
         return real.protocolVersion();
+    }
+
+    @Override
+    public Optional<LogFormat> logFormat() {
+        return real.logFormat();
+    }
+
+    @Override
+    public Beginning beginning(long position, Membership members, Settings settings) {
+        return real.beginning(position, members, settings);
     }
 
     @Override

@@ -38,9 +38,7 @@ record Recovery(PeopleWorld world, Site site) {
         }
         awaitService(lineage);
         world.count("histories that served again");
-        if (world.software().isServer()) {
-            replaceLostNode(lineage);
-        }
+        replaceLostNode(lineage);
         if (canEstablishNewNode(lineage)) {
             addNode(lineage);
         }
@@ -60,7 +58,7 @@ record Recovery(PeopleWorld world, Site site) {
         }
         await("its nodes start", () -> site.running().size() == site.founders().size());
         if (site.rule() == FoundingRule.MANUAL) {
-            site.running().forEach(NodeProcess::requestFounding);
+            site.running().forEach(NodeReplica::requestFounding);
         }
         await("it is founded again", () -> site.survivor().isPresent());
         site.survivor().ifPresent(this::awaitService);
@@ -72,6 +70,8 @@ record Recovery(PeopleWorld world, Site site) {
         return node.isIntact()
                 && folder.lineage().isUnused()
                 && !folder.isReplacement()
+                && !folder.isRejoining()
+                && !folder.isBeingCleared()
                 && !folder.isCopyOfRunningNode()
                 && !world.software().hasHistory(node);
     }
@@ -88,7 +88,7 @@ record Recovery(PeopleWorld world, Site site) {
                                         .isPresent());
     }
 
-    private boolean haveMoreThan(int commands, NodeProcess leader) {
+    private boolean haveMoreThan(int commands, NodeReplica leader) {
         Membership members = leader.engine().status().membership();
         return site.nodesOf(leader.lineage()).stream()
                 .filter(node -> members.contains(node.id()))
@@ -103,7 +103,7 @@ record Recovery(PeopleWorld world, Site site) {
         List<Node> intact = site.nodesOf(lineage);
         site.members().stream()
                 .map(member -> site.node(member.id()))
-                .filter(node -> !intact.contains(node) && !node.isIntact())
+                .filter(node -> !intact.contains(node))
                 .findFirst()
                 .ifPresent(
                         node ->

@@ -67,18 +67,18 @@ final class Site {
         return Config.right(world.software(), rule, node, members);
     }
 
-    List<NodeProcess> running() {
+    List<NodeReplica> running() {
         return nodes.stream().flatMap(node -> node.running().stream()).toList();
     }
 
     /** The processes that believe they lead, and can be called. */
-    List<NodeProcess> leaders() {
+    List<NodeReplica> leaders() {
         return running().stream()
                 .filter(process -> !process.isPaused() && process.engine().status().leading())
                 .toList();
     }
 
-    Optional<NodeProcess> leaderOf(Lineage lineage) {
+    Optional<NodeReplica> leaderOf(Lineage lineage) {
         return leaders().stream()
                 .filter(process -> process.lineage() == lineage.current())
                 .max(Comparator.comparingLong(process -> process.engine().status().epoch()));
@@ -113,7 +113,7 @@ final class Site {
                         node ->
                                 node
                                         + (node.isIntact() ? ": " : ", outdated: ")
-                                        + node.running().map(NodeProcess::explain).orElse("down"))
+                                        + node.running().map(NodeReplica::explain).orElse("down"))
                 .collect(Collectors.joining("; "));
     }
 

@@ -5,6 +5,7 @@ import io.quorate.api.FoundingRule;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.generation.EngineChange;
 import io.quorate.testkit.sim.Fleet;
 import io.quorate.testkit.sim.SimRandom;
 import java.util.ArrayList;
@@ -47,6 +48,13 @@ final class SiteOperator {
             for (Node node : site.founderNodes()) {
                 later(random.chance(0.15) ? 5_000 * MILLI : 50 * MILLI, node::start);
             }
+            world.software().all().stream()
+                    .skip(1)
+                    .forEach(
+                            next ->
+                                    later(
+                                            1_000 * MILLI,
+                                            () -> changeEngine(site, next.provider().name())));
             if (site.rule() == FoundingRule.MANUAL) {
                 fleet.after(500 * MILLI, () -> requestFirstFounding(site));
             }
@@ -61,7 +69,7 @@ final class SiteOperator {
     }
 
     private void requestFirstFounding(Site site) {
-        site.running().stream().findFirst().ifPresent(NodeProcess::requestFounding);
+        site.running().stream().findFirst().ifPresent(NodeReplica::requestFounding);
     }
 
     /** Does something after a random time with this mean, unless the faults have stopped. */
@@ -113,7 +121,7 @@ final class SiteOperator {
             case EDIT_SETTINGS -> editSettings(node);
             case EDIT_QUORUMS -> editQuorums(node);
             case RESTORE_BACKUP -> restoreBackup(node);
-            case REQUEST_FOUNDING -> node.running().ifPresent(NodeProcess::requestFounding);
+            case REQUEST_FOUNDING -> node.running().ifPresent(NodeReplica::requestFounding);
             case ADD -> add(node);
             case REMOVE -> remove(node);
             case REPLACE -> replace(node);
@@ -323,9 +331,20 @@ final class SiteOperator {
     }
 
     private void replace(Node any) {
-        if (world.software().isServer()) {
-            begin(any, true, (node, lineage) -> Procedure.replace(world, node, lineage));
+        begin(any, true, (node, lineage) -> Procedure.replace(world, node, lineage));
+    }
+
+    // ---- engines ----
+
+    /** Asks for an engine until the site has it. */
+    private void changeEngine(Site site, String engine) {
+        for (NodeReplica leader : site.leaders()) {
+            if (!leader.hasChangedEngine()) {
+                leader.run(
+                        () -> leader.generations().changeEngine(EngineChange.to(engine).from(0)));
+            }
         }
+        later(500 * MILLI, () -> changeEngine(site, engine));
     }
 
     /** Begins a procedure for a member, or for another node, and gives up the one before. */
@@ -335,7 +354,7 @@ final class SiteOperator {
         if (site.leaders().isEmpty() || (last != null && !last.isDone() && random.chance(0.7))) {
             return;
         }
-        NodeProcess leader = Lists.any(site.leaders(), random);
+        NodeReplica leader = Lists.any(site.leaders(), random);
         Membership members = leader.engine().status().membership();
         List<Node> nodes =
                 site.nodesInUse().stream()

@@ -14,6 +14,9 @@ import java.util.function.Consumer;
  */
 final class Tally extends TypedStateMachine<Long, Long> {
 
+    /** Makes a snapshot as large as several chunks. */
+    private static final int PADDING_BYTES = 14 << 10;
+
     private final Folder folder;
     private final Consumer<String> violations;
     private int count;
@@ -24,6 +27,7 @@ final class Tally extends TypedStateMachine<Long, Long> {
         void writeTo(DataOutputStream out) throws IOException {
             out.writeInt(count);
             out.writeLong(digest);
+            out.write(new byte[PADDING_BYTES]);
         }
     }
 
@@ -57,6 +61,7 @@ final class Tally extends TypedStateMachine<Long, Long> {
     protected void load(DataInputStream in) throws IOException {
         count = in.readInt();
         digest = in.readLong();
+        in.skipNBytes(PADDING_BYTES);
         if (!folder.lineage().hasHad(count, digest)) {
             violations.accept("loads a snapshot of another history");
         }

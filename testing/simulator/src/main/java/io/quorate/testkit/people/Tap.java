@@ -5,6 +5,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
 import io.quorate.api.PeerLink;
+import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
 import java.util.List;
 import java.util.Objects;
@@ -19,8 +20,15 @@ import org.jspecify.annotations.Nullable;
  */
 record Tap(Transport gate, Consumer<UUID> onDelivery) implements Transport {
 
+    /** Small, so that a snapshot has several chunks. */
+    private static final int PAYLOAD_BYTES_MAX = 8 << 10;
+
     @Override
     public void listen(int group, EnvelopeListener listener) {
+        if (group == ReservedGroups.REJOIN) {
+            gate.listen(group, listener);
+            return;
+        }
         gate.listen(
                 group,
                 new EnvelopeListener() {
@@ -60,7 +68,7 @@ record Tap(Transport gate, Consumer<UUID> onDelivery) implements Transport {
 
     @Override
     public int payloadBytesMax() {
-        return gate.payloadBytesMax();
+        return PAYLOAD_BYTES_MAX;
     }
 
     @Override

@@ -9,19 +9,14 @@ import io.quorate.api.ReplicaLog;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
-import io.quorate.runtime.generation.JoinPoint;
-import io.quorate.runtime.history.HistoryStore;
+import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.testkit.sim.SimDisk;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Writes the folders of stopped nodes, as the commands that restore and replace them do. */
+/** Writes the folders of stopped nodes, as the command that restores them does. */
 record Tools(PeopleWorld world) {
-
-    private interface Content {
-        void writeTo(Storage storage) throws IOException;
-    }
 
     /** The folder of a founder of a new cluster that begins with a backup. */
     Folder.Copy restored(Node node, Tally.Backup backup) {
@@ -32,7 +27,7 @@ record Tools(PeopleWorld world) {
                         Membership.initial(node.site().founders()),
                         Settings.defaults(engine));
         Folder folder = new Folder(backup.of().restoredAt(backup.count()));
-        return write(node, folder, storage -> begin(storage, beginning, backup));
+        return write(node, folder, beginning, backup);
     }
 
     private static void begin(Storage storage, Beginning beginning, Tally.Backup backup)
@@ -48,25 +43,12 @@ record Tools(PeopleWorld world) {
         }
     }
 
-    /** The folder that replaces a node's lost one. */
-    Folder.Copy replacement(Node node, NodeProcess leader, JoinPoint point, byte[] state) {
-        return write(
-                node,
-                Folder.replacing(world.bootsOf(node.id()), leader.lineage()),
-                storage -> {
-                    leader.gate()
-                            .status()
-                            .id()
-                            .ifPresent(id -> HistoryStore.reserveFor(id, storage));
-                    point.writeTo(storage, 0, world.software().engines(), out -> out.write(state));
-                });
-    }
-
-    private Folder.Copy write(Node node, Folder folder, Content content) {
+    private Folder.Copy write(Node node, Folder folder, Beginning beginning, Tally.Backup backup) {
         SimDisk disk = new SimDisk("a new folder", world.fleet().random("tools"));
         Boot boot = world.newBoot(folder, node.id());
-        try (Storage storage = world.software().open(disk, node.id(), Runnable::run, boot.id())) {
-            content.writeTo(storage);
+        try (StoredGroup stored =
+                world.software().open(disk, node.id(), Runnable::run, boot.id())) {
+            begin(stored.storage(), beginning, backup);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

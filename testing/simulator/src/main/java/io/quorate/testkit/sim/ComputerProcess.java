@@ -156,7 +156,7 @@ public abstract class ComputerProcess {
      * Schedules a crash just before the {@code number}-th call of {@link #effect} from now,
      * counting only disk calls if {@code onDisk}. A {@code number} of 0 cancels the crash.
      */
-    final void dieAtEffect(int number, boolean onDisk) {
+    protected final void dieAtEffect(int number, boolean onDisk) {
         effectsLeft = number;
         onlyDisk = onDisk;
     }
