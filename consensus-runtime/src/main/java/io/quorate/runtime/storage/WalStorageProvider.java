@@ -60,10 +60,10 @@ public final class WalStorageProvider implements StorageProvider {
                         "The size of a file of the log; a larger record gets a file of its own."),
                 Setting.size(
                         BATCH_BYTES,
-                        4 << 20,
+                        32 << 20,
                         4 << 10,
                         64 << 20,
-                        "How much one sync makes durable, unless one record is larger."),
+                        "The most that one sync makes durable, unless one record is larger. A sync covers all that waits, up to the end of the segment."),
                 Setting.bool(
                         REPAIR,
                         true,

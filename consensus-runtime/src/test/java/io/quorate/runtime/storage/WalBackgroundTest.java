@@ -132,7 +132,7 @@ class WalBackgroundTest {
         TestDisk large = new TestDisk();
 
         Segment.create(small, WalNode.INCARNATION, 1, 16 << 10).close();
-        Segment.create(large, WalNode.INCARNATION, 1, IncrementalSync.UNSYNCED_BYTES_MAX * 2L)
+        Segment.create(large, WalNode.INCARNATION, 1, IncrementalSync.FIRST_STEP_BYTES * 2L)
                 .close();
 
         assertThat(large.syncs - small.syncs).isEqualTo(2);

@@ -4,6 +4,7 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.platform.DiskFile;
+import io.quorate.runtime.storage.file.IncrementalSync;
 import io.quorate.runtime.storage.snapshot.SnapshotFormat.Progress;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,6 +25,7 @@ final class IncomingSnapshot implements SnapshotStore.Draft {
     private final DiskFile file;
     private final SnapshotInfo info;
     private final SnapshotOutput out;
+    private final IncrementalSync sync;
     private long savedBytes;
     private boolean over;
 
@@ -39,6 +41,7 @@ final class IncomingSnapshot implements SnapshotStore.Draft {
         this.file = file;
         this.info = info;
         this.savedBytes = size;
+        this.sync = new IncrementalSync(file, SAVE_PROGRESS_BYTES, System::nanoTime);
         this.out = new SnapshotOutput(store, file, stateOffset(info), size, crc);
     }
 
@@ -125,7 +128,7 @@ final class IncomingSnapshot implements SnapshotStore.Draft {
         out.flush();
         if (out.size() > savedBytes) {
             try {
-                file.sync();
+                sync.sync();
             } catch (IOException e) {
                 abortAfter(e);
                 throw e;
@@ -224,7 +227,7 @@ final class IncomingSnapshot implements SnapshotStore.Draft {
         @Override
         public void write(byte[] source, int offset, int length) throws IOException {
             out.write(source, offset, length);
-            if (out.size() - savedBytes >= SAVE_PROGRESS_BYTES) {
+            if (sync.isDueAfter(length)) {
                 saveProgress();
             }
         }

@@ -84,7 +84,7 @@ class FileSnapshotStoreTest {
         TestDisk large = new TestDisk();
 
         publish(open(small), 1, state(1, 100));
-        publish(open(large), 1, state(1, 2 * IncrementalSync.UNSYNCED_BYTES_MAX));
+        publish(open(large), 1, state(1, 2 * IncrementalSync.FIRST_STEP_BYTES));
 
         assertThat(large.syncs - small.syncs).isEqualTo(2);
     }
