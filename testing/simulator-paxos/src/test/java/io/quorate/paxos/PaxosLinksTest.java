@@ -45,6 +45,12 @@ class PaxosLinksTest {
         seeds.each(WORLDS, seed -> group(3, 5).onLinks(rule).check(seed, 1));
     }
 
+    @Test
+    @Seeded
+    void aSnapshotFillsItsLinkWithoutALongQueue(Seeds seeds) {
+        seeds.each((WORLDS + 1) / 2, seed -> group(3, 3).transferringASnapshot().check(seed, 1));
+    }
+
     static Stream<Arguments> operations() {
         return Stream.of(GroupOperation.values())
                 .filter(operation -> operation != GroupOperation.CHANGE_ENGINE)

@@ -100,6 +100,7 @@ final class SimLinks {
                 connection.unsentBytes -= connection.unsent.remove().bytes;
                 connection.inFlight.add(next);
                 payloadBytes += next.bytes >= PAYLOAD_BYTES_MIN ? next.bytes : 0;
+                bulkBytes += turn == 1 && next.bytes >= PAYLOAD_BYTES_MIN ? next.bytes : 0;
                 next.arrival = world.timeline.now() + nanos + delayNanos;
                 world.timeline.at(next.arrival, () -> deliver(connection));
             }
@@ -144,6 +145,7 @@ final class SimLinks {
     private final long bufferBytes;
     private final List<Link> links = new ArrayList<>();
     private boolean isMeasured = true;
+    private long bulkBytes;
 
     /**
      * @param delayNanos the delay between two machines; asked once, with the lower index first
@@ -243,6 +245,23 @@ final class SimLinks {
     /** The bytes of large envelopes that all links have carried. */
     long payloadBytes() {
         return links.stream().mapToLong(link -> link.payloadBytes).sum();
+    }
+
+    /** The part of {@link #payloadBytes} that was sent on the channel for bulk data. */
+    long bulkBytes() {
+        return bulkBytes;
+    }
+
+    /** How long the bulk data that waits before the links of a machine will occupy them. */
+    long bulkQueueNanos(int machine) {
+        return linksOf(machine)
+                .mapToLong(
+                        link ->
+                                link.connections.get(1).unsentBytes
+                                        * 1_000L
+                                        * MILLI
+                                        / Math.min(bytesPerSecond, link.bytesPerSecondMax))
+                .sum();
     }
 
     /** Queues an envelope, and returns false if its connection is closed or its buffer is full. */

@@ -144,7 +144,10 @@ final class SimMachine implements StateMachine {
             if (application != null) {
                 fixed.application().writeTo(data);
             }
-            byte[] padding = new byte[(int) Long.remainderUnsigned(fixed.digest(), PADDING_MAX)];
+            byte[] padding =
+                    new byte
+                            [process.world.snapshotBytes
+                                    + (int) Long.remainderUnsigned(fixed.digest(), PADDING_MAX)];
             data.writeInt(padding.length);
             data.write(padding);
             data.flush();

@@ -159,6 +159,15 @@ public final class Simulation<M> {
     }
 
     /**
+     * Returns this simulation {@linkplain #onLinks on ordered links}. At the end of each world, a
+     * follower misses 11,000 commands, and must get a large snapshot. That must fill its link,
+     * cross it once, and keep the queue before it shorter than about a round trip.
+     */
+    public Simulation<M> transferringASnapshot() {
+        return checkingLinks(List.of(cluster -> new TransferCheck(cluster).check()));
+    }
+
+    /**
      * Returns this simulation {@linkplain #onLinks on ordered links}, with five nodes. At the end
      * of each world, the condition begins, and an operator asks a follower for the operation. That
      * must succeed in bounded time, and writes may pause only for a bounded time. The limits suit

@@ -31,6 +31,9 @@ final class World {
     /** How long a state machine takes for one command. */
     long commandNanos;
 
+    /** The padding that snapshots get from now on, besides a random one. */
+    int snapshotBytes;
+
     /** The mean time of a task on a lane. */
     long taskNanos;
 
