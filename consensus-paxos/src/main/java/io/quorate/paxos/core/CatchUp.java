@@ -38,6 +38,7 @@ final class CatchUp {
     private final SnapshotInterval interval;
     private final SnapshotOrigin origin;
     private final CatchUpLog keptLog;
+    private final RecentRequests recent = new RecentRequests();
     private final Clock clock;
 
     private int nextPeer;
@@ -219,9 +220,7 @@ final class CatchUp {
         boolean anyNew = acceptor.learn(learned.items(), learner.decided(), effects);
         learner.advance(effects);
         if (anyNew && request.peer().isEmpty() && learner.firstMissing() <= learned.decided()) {
-            // The origin of a snapshot drops the slots before a request, which a hole may still
-            // need.
-            if (isAnswer && !isSearching && origin.peer().isEmpty() && window.isWorthFilling()) {
+            if (isAnswer && !isSearching && origin.keepsHoles() && window.isWorthFilling()) {
                 requestAhead(from, learned.decided(), effects);
             } else {
                 requestMissing(from, effects);
@@ -291,7 +290,7 @@ final class CatchUp {
     // ---- serving ----
 
     void onLearn(NodeId from, Learn learn, Effects<PaxosMessage> effects) {
-        keptLog.onContact(from, learn.first() - 1, clock.now());
+        keptLog.onContact(from, recent.add(from, learn.first()) - 1, clock.now());
         if (learn.first() <= acceptor.trimmed()
                 || (learn.first() == 1 && configurations.lacksInitialData(from))) {
             offerSnapshot(from, learn.first(), effects);
@@ -420,6 +419,7 @@ final class CatchUp {
     /** Stops retaining slots for peers that are catching up from a snapshot. */
     void forgetPeers() {
         keptLog.clear();
+        recent.clear();
     }
 
     private void dropUpTo(long last, Effects<PaxosMessage> effects) {
