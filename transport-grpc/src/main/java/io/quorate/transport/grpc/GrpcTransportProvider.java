@@ -28,6 +28,8 @@ import java.util.Optional;
 public final class GrpcTransportProvider implements TransportProvider {
 
     private static final String FLOW_WINDOW = "flow_window_bytes";
+    private static final int FLOW_WINDOW_BYTES = 64 << 20;
+    private static final int SMALL_FLOW_WINDOW_BYTES = 16 << 20;
 
     @Override
     public String name() {
@@ -81,11 +83,11 @@ public final class GrpcTransportProvider implements TransportProvider {
         settings.add(
                 Setting.size(
                         FLOW_WINDOW,
-                        16 << 20,
+                        FLOW_WINDOW_BYTES,
                         64 << 10,
                         64 << 20,
                         "The most bytes that a peer may send to this node in one round trip, for the log and for"
-                                + " snapshots each. Below that, TCP follows the link."));
+                                + " snapshots each. Below that, TCP follows the link. The default shrinks with a heap below 1 GiB, to 16 MiB."));
         return List.copyOf(settings);
     }
 
@@ -108,7 +110,13 @@ public final class GrpcTransportProvider implements TransportProvider {
         return new NetTransport(
                 context,
                 settings,
-                new GrpcNetwork(tls, Math.toIntExact(context.settings().size(FLOW_WINDOW))),
+                new GrpcNetwork(tls, flowWindowBytes(context.settings())),
                 Optional.ofNullable(tls).map(Tls::reload));
+    }
+
+    private static int flowWindowBytes(Settings settings) {
+        long bytes = settings.size(FLOW_WINDOW);
+        long ofHeap = Math.max(SMALL_FLOW_WINDOW_BYTES, Runtime.getRuntime().maxMemory() / 16);
+        return Math.toIntExact(bytes == FLOW_WINDOW_BYTES ? Math.min(bytes, ofHeap) : bytes);
     }
 }
