@@ -34,6 +34,7 @@ class RaftLinksTest {
 
     private static final int WORLDS = Integer.getInteger("quorate.links.worlds", 6);
     private static final String LEASES = "leases";
+    private static final String SNAPSHOT = "snapshot";
     private static final String FALLS_BEHIND = "falls behind";
 
     @ParameterizedTest
@@ -117,6 +118,12 @@ class RaftLinksTest {
                         "hasReached(id, goal)",
                         "hasReached(id, node.log().lastIndex() - 64)"),
                 arguments(
+                        "a snapshot ignores the queue that it builds",
+                        SNAPSHOT,
+                        "transfer/TransferWindow",
+                        "roundTrip.nanos() / 4",
+                        "roundTrip.nanos() * 4"),
+                arguments(
                         "the farthest voter sets the turns",
                         "FAR_VOTER",
                         "host/link/FailOver",
@@ -173,7 +180,7 @@ class RaftLinksTest {
             throws Exception {
         Path source =
                 Path.of(
-                                file.startsWith("host/")
+                                !file.startsWith("core/")
                                         ? "../../consensus-runtime/src/main/java/io/quorate/runtime"
                                         : "../../consensus-raft/src/main/java/io/quorate/raft")
                         .resolve(file + ".java");
@@ -199,6 +206,9 @@ class RaftLinksTest {
      * connections are often reset.
      */
     private static Optional<String> brokenRule(String rule, long seed) {
+        if (rule.equals(SNAPSHOT)) {
+            return group(3, 3).transferringASnapshot().run(seed).failure();
+        }
         if (rule.equals(FALLS_BEHIND)) {
             return group(5, 5).promotingALearnerThatFallsBehind().run(seed).failure();
         }
