@@ -3,9 +3,11 @@ package io.quorate.runtime.caller;
 import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.Bytes;
 import io.quorate.api.CommandCheck;
+import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EncodedResult;
+import io.quorate.api.EngineContext;
 import io.quorate.api.FeedEvent;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.NodeId;
@@ -47,17 +49,25 @@ public final class CallerService {
      */
     public record Members(NodeId self, Optional<NodeId> leader, Map<NodeId, String> addresses) {}
 
-    private final Group group;
+    private final NodeId self;
+    private final ConsensusEngine engine;
     private final ReplicaSessions sessions;
     private final StateMachine state;
     private final StateReads reads;
     private final Decoding decoding;
     private final LongSupplier random;
 
-    private CallerService(Group group, StateReads reads, Decoding decoding, LongSupplier random) {
-        this.group = group;
-        this.sessions = group.sessions().orElseThrow();
-        this.state = group.context().stateMachine();
+    private CallerService(
+            EngineContext context,
+            ConsensusEngine engine,
+            ReplicaSessions sessions,
+            StateReads reads,
+            Decoding decoding,
+            LongSupplier random) {
+        this.self = context.self();
+        this.engine = engine;
+        this.sessions = sessions;
+        this.state = context.stateMachine();
         this.reads = reads;
         this.decoding = decoding;
         this.random = random;
@@ -69,14 +79,29 @@ public final class CallerService {
      * @param random returns numbers that callers cannot guess
      */
     public static CallerService of(Replica replica, Decoding decoding, LongSupplier random) {
+        Group group = Group.of(replica);
         return new CallerService(
-                Group.of(replica), new StateReads.OfReplica(replica), decoding, random);
+                group.context(),
+                group.engine(),
+                group.sessions().orElseThrow(),
+                new StateReads.OfReplica(replica),
+                decoding,
+                random);
     }
 
-    /** The service of a started group with sessions that runs on one thread, as in a simulation. */
-    public static CallerService inPlace(Group group, LongSupplier random) {
-        StateReads reads = new StateReads.InPlace(group.sessions().orElseThrow());
-        return new CallerService(group, reads, Decoding.IN_PLACE, random);
+    /** The service of started sessions that run on one thread, as in a simulation. */
+    public static CallerService inPlace(
+            EngineContext context,
+            ConsensusEngine engine,
+            ReplicaSessions sessions,
+            LongSupplier random) {
+        return new CallerService(
+                context,
+                engine,
+                sessions,
+                new StateReads.InPlace(sessions),
+                Decoding.IN_PLACE,
+                random);
     }
 
     /** Makes the address of this replica's client port known. The supplier must not block. */
@@ -89,7 +114,7 @@ public final class CallerService {
     }
 
     private Members membersAt(Map<NodeId, String> addresses) {
-        return new Members(group.context().self(), group.engine().status().leader(), addresses);
+        return new Members(self, engine.status().leader(), addresses);
     }
 
     /**
@@ -229,8 +254,7 @@ public final class CallerService {
                 && !(failure.error() instanceof ConsensusError.Mismatch)) {
             return failure;
         }
-        Optional<ConsensusError> stop =
-                sessions.stopReason().or(() -> group.engine().status().failure());
+        Optional<ConsensusError> stop = sessions.stopReason().or(() -> engine.status().failure());
         return stop.map(why -> CallerFailure.refused(CallerFailure.Code.UNAVAILABLE, why.message()))
                 .orElseGet(
                         () ->
