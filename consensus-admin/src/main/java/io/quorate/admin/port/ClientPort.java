@@ -81,8 +81,14 @@ final class ClientPort implements AdminPortProvider.Port {
                         settings.resultBytesMax());
         ServedCall.Port port =
                 new ServedCall.Port(calls, credentials.guard(), new RefusalLog(), memory, loop);
+        GroupMethods methods = new GroupMethods(port, connections, settings.feedsMax());
+        network.scheduleWithFixedDelay(
+                methods::sendHeartbeats,
+                ServedFeed.HEARTBEAT_SECONDS,
+                ServedFeed.HEARTBEAT_SECONDS,
+                TimeUnit.SECONDS);
         server.directExecutor()
-                .fallbackHandlerRegistry(new GroupMethods(port, connections, settings.feedsMax()))
+                .fallbackHandlerRegistry(methods)
                 .addTransportFilter(memory)
                 .addStreamTracerFactory(memory.arrivals())
                 .maxInboundMessageSize(settings.requestBytesMax())

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ final class GroupMethods extends HandlerRegistry {
             };
 
     private final PortConnections connections;
+    private final ServedFeed.Feeds feeds;
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
 
     GroupMethods(ServedCall.Port port, PortConnections connections, int feedsMax) {
@@ -55,7 +57,7 @@ final class GroupMethods extends HandlerRegistry {
                     port.calls().roleOf(name),
                     (call, headers) -> new ServedUnary(port, call, headers, name));
         }
-        ServedFeed.Feeds feeds = new ServedFeed.Feeds(new HashSet<>(), feedsMax);
+        this.feeds = new ServedFeed.Feeds(new HashSet<>(), feedsMax);
         add(
                 ServedFeed.METHOD,
                 MethodType.SERVER_STREAMING,
@@ -66,6 +68,11 @@ final class GroupMethods extends HandlerRegistry {
                 MethodType.BIDI_STREAMING,
                 Role.READ,
                 (call, headers) -> new ServedStream(port, call, headers));
+    }
+
+    /** For the event loop. */
+    void sendHeartbeats() {
+        List.copyOf(feeds.open()).forEach(ServedFeed::sendHeartbeat);
     }
 
     private void add(

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ServedFeed extends ServedCall {
 
     static final String METHOD = "Feed";
+    static final long HEARTBEAT_SECONDS = 1;
 
     /**
      * The feeds of one port. Each costs the apply thread a little in every batch.
@@ -41,6 +42,7 @@ final class ServedFeed extends ServedCall {
     /** The size of the batch that gRPC may still hold. */
     private long writtenBytes;
 
+    private @Nullable CallerService followed;
     private boolean hasRequest;
     private boolean awaitsEvent;
 
@@ -79,6 +81,7 @@ final class ServedFeed extends ServedCall {
                             "the number of feeds at the client port (feeds_max)", feeds.countMax));
         }
         feeds.open.add(this);
+        followed = request.service();
         call.sendHeaders(new Metadata());
         request.service().follow(request.after(), new Reader(request.service()), port.loop());
     }
@@ -115,6 +118,17 @@ final class ServedFeed extends ServedCall {
         writtenBytes += batchBytes;
         batchBytes = 0;
         call.sendMessage(message);
+    }
+
+    /** Sends an empty reply while the replica knows a leader, so that silence means trouble. */
+    void sendHeartbeat() {
+        if (followed != null
+                && !hasEnded()
+                && batchBytes == 0
+                && call.isReady()
+                && followed.knowsLeader()) {
+            call.sendMessage(new byte[0]);
+        }
     }
 
     private void requestEvent() {

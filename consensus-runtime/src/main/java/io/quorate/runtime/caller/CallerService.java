@@ -109,6 +109,11 @@ public final class CallerService {
         sessions.clientAddresses().advertise(address);
     }
 
+    /** Whether this replica knows a leader, without which its feed may lag. */
+    public boolean knowsLeader() {
+        return engine.status().leader().isPresent();
+    }
+
     public CompletionStage<Members> members() {
         return answer(() -> sessions.clientAddresses().ofMembers().thenApply(this::membersAt));
     }
