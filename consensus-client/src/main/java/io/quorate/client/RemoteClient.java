@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * replicas. It finds the other members and the leader through any of them.
  *
  * <pre>{@code
- * try (RemoteClient client = RemoteClient.builder("host1:7200").connect()) {
+ * try (RemoteClient client = RemoteClient.builder("host1:7300").connect()) {
  *     RemoteGroup<Transfer, Long> bank = client.typed(Bank.TRANSFERS, Codec.LONG);
  *     long balance = bank.submit(new Transfer("ann", "bob", 30)).toCompletableFuture().join();
  * }
@@ -77,6 +77,14 @@ public final class RemoteClient implements AutoCloseable {
 
     private <C, R> RemoteGroup<C, R> typed(OptionalInt group, Codec<C> commands, Codec<R> results) {
         return new RemoteGroup<>(host, () -> groups.get(group), calls, commands, results);
+    }
+
+    /**
+     * The client ports that this client knows: those that it was given, and those of the members of
+     * the groups that it has called. Never blocks.
+     */
+    public List<String> endpoints() {
+        return groups.endpoints();
     }
 
     /**

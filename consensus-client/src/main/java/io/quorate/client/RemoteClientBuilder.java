@@ -38,7 +38,7 @@ public final class RemoteClientBuilder {
         for (String endpoint : this.endpoints) {
             if (!Endpoints.isOne(endpoint)) {
                 throw new IllegalArgumentException(
-                        "endpoint '" + endpoint + "' is not host:port, such as localhost:7200");
+                        "endpoint '" + endpoint + "' is not host:port, such as localhost:7300");
             }
         }
     }

@@ -181,7 +181,7 @@ public final class RemoteGroup<C, R> {
     /**
      * Runs a query on a state that contains {@code position}, at the client's first endpoint unless
      * that has failed. It needs no leader, and no message between the replicas. A position of
-     * another group, or from before a restore, is refused.
+     * another group, or from before a restore, is refused as {@link ConsensusError.Invalid}.
      */
     public <A extends @Nullable Object, V> CompletionStage<Positioned<V>> queryAt(
             Position position, NamedQuery<A, V> query, A argument) {

@@ -2,6 +2,8 @@ package io.quorate.client;
 
 import io.quorate.admin.wire.GroupMessages;
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.FeedEvent;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.PlaceGoneException;
@@ -84,7 +86,16 @@ final class RemoteSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes
             entries = next.iterator();
             onLoop(FeedReader::request);
         }
-        return eventOf(entries.next());
+        try {
+            return eventOf(entries.next());
+        } catch (IllegalArgumentException e) {
+            end(
+                    new ConsensusException(
+                            new ConsensusError.Invalid(
+                                    "a replica has sent a wrong place: " + e.getMessage()),
+                            e));
+            return null;
+        }
     }
 
     private static FeedEvent<Bytes, Bytes> eventOf(FeedEntry entry) {

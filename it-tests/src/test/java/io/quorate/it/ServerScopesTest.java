@@ -97,6 +97,15 @@ class ServerScopesTest {
         assertThat(broughtBy("bench")).as("names in this test").containsAll(OF_THE_COMMAND);
     }
 
+    @Test
+    void remoteClientBringsNoEngineAndNoStorage() throws IOException {
+        assertThat(broughtBy("consensus-client"))
+                .filteredOn(MODULES::containsKey)
+                .containsOnly(
+                        "consensus-client", "client-calls", "admin-protocol", "consensus-api");
+        assertThat(broughtBy("kv-thrift")).noneMatch(artifact -> artifact.startsWith("grpc"));
+    }
+
     /** The run-time dependencies of a module, direct and indirect. */
     private static Set<String> broughtBy(String module) throws IOException {
         Set<String> found = new TreeSet<>();

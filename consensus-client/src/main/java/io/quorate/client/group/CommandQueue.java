@@ -5,7 +5,9 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.support.OverloadDetector;
 import io.quorate.api.support.QueuedOnce;
+import io.quorate.calls.Failure;
 import io.quorate.group.v1.CloseSessionRequest;
+import io.quorate.group.v1.OpenSessionReply;
 import io.quorate.group.v1.OpenSessionRequest;
 import io.quorate.group.v1.SubmitReply;
 import java.util.ArrayDeque;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class CommandQueue {
 
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final String NO_ANSWER = "no replica has answered in time";
     private static final long SESSION_MILLIS_MIN = TimeUnit.MINUTES.toMillis(5);
     private static final long SESSION_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
 
@@ -38,6 +41,7 @@ final class CommandQueue {
     private @Nullable Pipeline pipeline;
     private boolean isOpening;
     private boolean isTicking;
+    private String openingProblem = NO_ANSWER;
 
     /** When the group last confirmed that the session is open. */
     private long confirmedNanos;
@@ -103,7 +107,7 @@ final class CommandQueue {
                     .fail(
                             calls.timedOut(
                                     pipeline == null
-                                            ? "no session was opened: " + calls.lastProblem()
+                                            ? "no session was opened: " + openingProblem
                                             : pipeline.problem()));
         }
     }
@@ -148,7 +152,14 @@ final class CommandQueue {
         OpenSessionRequest.Builder request =
                 OpenSessionRequest.newBuilder().setTimeoutMillis(sessionMillis);
         group.ifPresent(request::setGroup);
-        calls.call(PortMethod.OPEN_SESSION, request.build())
+        calls.retry(
+                        (node, nanos) ->
+                                calls.limit(
+                                                node.connection.call(
+                                                        PortMethod.OPEN_SESSION, request.build()),
+                                                node,
+                                                nanos)
+                                        .whenComplete(this::noteOpeningProblem))
                 .whenComplete(
                         (reply, failure) -> {
                             isOpening = false;
@@ -167,6 +178,16 @@ final class CommandQueue {
                             }
                             advance.request();
                         });
+    }
+
+    /** Commands may time out while the attempts go on. Silence says less than any other failure. */
+    private void noteOpeningProblem(OpenSessionReply reply, @Nullable Throwable thrown) {
+        Failure failure = thrown == null ? null : PortCalls.failureOf(thrown);
+        if (failure == null) {
+            openingProblem = NO_ANSWER;
+        } else if (failure.kind() != Failure.Kind.SILENT) {
+            openingProblem = failure.message();
+        }
     }
 
     private void failQueued(ConsensusException failure) {

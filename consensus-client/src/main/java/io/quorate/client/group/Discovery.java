@@ -4,13 +4,10 @@ import io.quorate.calls.Routes;
 import io.quorate.group.v1.MemberAddress;
 import io.quorate.group.v1.MembersReply;
 import io.quorate.group.v1.MembersRequest;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -29,9 +26,10 @@ final class Discovery {
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final ClientHost host;
-    private final List<String> seeds;
+
     private final PortCalls calls;
     private final MembersRequest request;
+    private final Runnable onChange;
     private final Runnable onRound;
     private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
 
@@ -45,22 +43,27 @@ final class Discovery {
     private Runnable cancelTimer = () -> {};
 
     /**
-     * @param seeds the endpoints that the user has given; they are never dropped
-     * @param onRound called after each round, when the endpoints may have changed
+     * @param onChange called when the {@link #endpoints} have changed
+     * @param onRound called after each round
      */
     Discovery(
             ClientHost host,
             OptionalInt group,
-            List<String> seeds,
             PortCalls calls,
+            Runnable onChange,
             Runnable onRound) {
         this.host = host;
-        this.seeds = seeds;
+        this.onChange = onChange;
         this.calls = calls;
         this.onRound = onRound;
         MembersRequest.Builder builder = MembersRequest.newBuilder();
         group.ifPresent(builder::setGroup);
         this.request = builder.build();
+    }
+
+    /** The client ports of the members. */
+    Collection<String> endpoints() {
+        return addresses.values();
     }
 
     /** Completes when the first round has ended, with or without an answer. */
@@ -120,10 +123,10 @@ final class Discovery {
             }
         }
         // A node that is waiting to be added knows no members.
-        addresses = known.isEmpty() ? addresses : known;
-        Set<String> endpoints = new LinkedHashSet<>(seeds);
-        endpoints.addAll(addresses.values());
-        routes.setEndpoints(new ArrayList<>(endpoints));
+        if (!known.isEmpty() && !known.equals(addresses)) {
+            addresses = known;
+            onChange.run();
+        }
         String leader = addresses.get(reply.getLeader());
         return leader == null || reply.getLeader() == reply.getNode()
                 ? CompletableFuture.completedFuture(null)

@@ -10,11 +10,13 @@ import io.quorate.group.v1.QueryReply;
 import io.quorate.group.v1.QueryRequest;
 import io.quorate.group.v1.SubmitReply;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** The client of one group, in bytes. */
 public final class GroupClient {
@@ -38,7 +40,7 @@ public final class GroupClient {
             OptionalInt group,
             List<String> seeds,
             Duration timeout,
-            Runnable onEndpointDropped) {
+            Runnable onMembersChanged) {
         this.host = host;
         this.group = group;
         this.atLeader =
@@ -51,8 +53,7 @@ public final class GroupClient {
                         host,
                         new Routes<>(nodes, seeds, true, host::mayCall, host::nanoTime),
                         timeout);
-        this.discovery =
-                new Discovery(host, group, seeds, atLeader, () -> onDiscovery(onEndpointDropped));
+        this.discovery = new Discovery(host, group, atLeader, onMembersChanged, this::tidy);
         this.commands = new CommandQueue(host, group, atLeader, discovery::hurry);
     }
 
@@ -60,17 +61,29 @@ public final class GroupClient {
         discovery.hurry();
     }
 
-    private void onDiscovery(Runnable onEndpointDropped) {
-        List<String> before = nearby.routes().endpoints();
-        nearby.routes().setEndpoints(endpoints());
-        if (!endpoints().containsAll(before)) {
-            onEndpointDropped.run();
-        }
+    private void tidy() {
         commands.tidy();
     }
 
-    List<String> endpoints() {
-        return atLeader.routes().endpoints();
+    Collection<String> memberEndpoints() {
+        return discovery.endpoints();
+    }
+
+    /**
+     * Calls go to the user's endpoints, and to the members. Until those are known, any node may
+     * have the group.
+     *
+     * @param all the endpoints of all groups
+     */
+    void updateRoutes(List<String> seeds, List<String> all) {
+        List<String> endpoints =
+                memberEndpoints().isEmpty()
+                        ? all
+                        : Stream.concat(seeds.stream(), memberEndpoints().stream())
+                                .distinct()
+                                .toList();
+        atLeader.routes().setEndpoints(endpoints);
+        nearby.routes().setEndpoints(endpoints);
     }
 
     /**

@@ -6,10 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The groups that one client calls, and the connections that they share. */
 public final class Groups {
@@ -22,12 +21,14 @@ public final class Groups {
     private final Duration timeout;
     private final Nodes<PortNode> nodes;
     private final Map<OptionalInt, GroupClient> groups = new LinkedHashMap<>();
+    private volatile List<String> endpoints;
     private boolean isClosed;
 
     /** Any thread may call this. */
     public Groups(ClientHost host, List<String> seeds, Duration timeout) {
         this.host = host;
         this.seeds = seeds;
+        this.endpoints = seeds;
         this.timeout = timeout;
         this.nodes = new Nodes<>(endpoint -> new PortNode(host, endpoint));
     }
@@ -40,22 +41,32 @@ public final class Groups {
     public GroupClient get(OptionalInt group) {
         GroupClient client = groups.get(group);
         if (client == null) {
-            client = new GroupClient(host, nodes, group, seeds, timeout, this::closeUnusedNodes);
+            client = new GroupClient(host, nodes, group, seeds, timeout, this::onEndpointsChanged);
             groups.put(group, client);
             if (isClosed) {
                 client.close();
             }
+            client.updateRoutes(seeds, endpoints);
             client.start();
         }
         return client;
     }
 
-    private void closeUnusedNodes() {
-        Set<String> used =
-                groups.values().stream()
-                        .flatMap(group -> group.endpoints().stream())
-                        .collect(Collectors.toSet());
-        nodes.retain(used::contains);
+    /** Those of all groups. Any thread may call this. */
+    public List<String> endpoints() {
+        return endpoints;
+    }
+
+    private void onEndpointsChanged() {
+        endpoints =
+                Stream.concat(
+                                seeds.stream(),
+                                groups.values().stream()
+                                        .flatMap(group -> group.memberEndpoints().stream()))
+                        .distinct()
+                        .toList();
+        groups.values().forEach(group -> group.updateRoutes(seeds, endpoints));
+        nodes.retain(endpoints::contains);
     }
 
     /** Ends all calls, and completes when the sessions and then the connections are closed. */

@@ -36,7 +36,7 @@ final class PortCalls implements Client<PortNode> {
     private final Duration timeout;
     private final Retries retries;
     private final Set<CompletableFuture<Void>> pauses = new LinkedHashSet<>();
-    private String lastProblem = "no replica has answered";
+
     private boolean isClosed;
 
     PortCalls(ClientHost host, Routes<PortNode> routes, Duration timeout) {
@@ -77,11 +77,6 @@ final class PortCalls implements Client<PortNode> {
                         () -> attempt.completeExceptionally(NoAnswer.silent(node.endpoint)));
         attempt.whenComplete((reply, failure) -> cancel.run());
         return attempt;
-    }
-
-    /** Why the latest attempt of any call has failed. */
-    String lastProblem() {
-        return lastProblem;
     }
 
     Duration timeout() {
@@ -189,9 +184,7 @@ final class PortCalls implements Client<PortNode> {
 
         @Override
         public Failure failureOf(Throwable thrown) {
-            Failure failure = PortCalls.failureOf(thrown);
-            lastProblem = failure.message();
-            return failure;
+            return PortCalls.failureOf(thrown);
         }
 
         @Override

@@ -9,8 +9,6 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.quorate.admin.wire.BatchCodec;
 import io.quorate.admin.wire.GroupMessages;
-import io.quorate.api.ConsensusError;
-import io.quorate.api.session.CallerFailure;
 import io.quorate.api.support.QueuedOnce;
 import io.quorate.client.group.NoAnswer;
 import io.quorate.client.group.PortMethod;
@@ -40,6 +38,12 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     private final QueuedOnce flush;
     private final ArrayDeque<StreamedCall<?>> unsent = new ArrayDeque<>();
     private final Map<Long, StreamedCall<?>> sent = new LinkedHashMap<>();
+
+    /**
+     * The size of a request that the replica is known to accept. A larger one might end the stream.
+     */
+    private int acceptedBytes = BatchCodec.BYTES_MAX;
+
     private long lastId;
     private boolean isWritable;
     private boolean isRetired;
@@ -57,6 +61,15 @@ final class CallStream extends ClientCall.Listener<byte[]> {
 
     boolean takesCalls() {
         return !isRetired;
+    }
+
+    boolean fits(Message request) {
+        return request.getSerializedSize() <= acceptedBytes;
+    }
+
+    /** Records that the replica has run this request, which has travelled outside the stream. */
+    void onAccepted(Message request) {
+        acceptedBytes = Math.max(acceptedBytes, request.getSerializedSize());
     }
 
     <A extends Message> CompletableFuture<A> add(PortMethod<?, A> method, Message request) {
@@ -150,15 +163,9 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     public void onClose(Status status, Metadata trailers) {
         isRetired = true;
         isWritable = false;
-        long limit = PortWire.exceededLimit(status).orElse(Long.MAX_VALUE);
         NoAnswer broken = NoAnswer.broken(endpoint, PortWire.reason(status), true);
         for (StreamedCall<?> pending : List.copyOf(sent.values())) {
-            pending.reply.completeExceptionally(
-                    pending.bytes() > limit
-                            ? CallerFailure.of(
-                                    new ConsensusError.TooLarge(
-                                            "a request", pending.bytes(), limit))
-                            : broken);
+            pending.reply.completeExceptionally(broken);
         }
         sent.clear();
         RuntimeException refusal = PortWire.failureOf(endpoint, status, trailers);

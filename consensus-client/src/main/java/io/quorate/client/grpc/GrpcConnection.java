@@ -17,7 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** The channel to one client port. All calls share one {@link CallStream}. Confined to the loop. */
+/**
+ * The channel to one client port. All but the largest calls share one {@link CallStream}. Confined
+ * to the loop.
+ */
 final class GrpcConnection implements Connection {
 
     private final String endpoint;
@@ -47,11 +50,36 @@ final class GrpcConnection implements Connection {
             }
             stream =
                     new CallStream(
-                            endpoint, newCall(PortWire.STREAM), loop, this::whenDisconnected);
+                            endpoint,
+                            newCall(PortWire.STREAM, CallOptions.DEFAULT),
+                            loop,
+                            this::whenDisconnected);
             streamToken = token;
             start(stream.call, stream, token);
         }
-        return stream.add(method, request);
+        return stream.fits(request)
+                ? stream.add(method, request)
+                : callAlone(method, request, stream);
+    }
+
+    private <Q extends Message, A extends Message> CompletableFuture<A> callAlone(
+            PortMethod<Q, A> method, Q request, CallStream beside) {
+        UnaryCall<A> listener = new UnaryCall<>(endpoint, request.getSerializedSize());
+        ClientCall<Q, A> call = newCall(PortWire.unary(method, request), listener.options());
+        if (start(call, listener, streamToken)) {
+            call.request(1);
+            call.sendMessage(request);
+            call.halfClose();
+            listener.reply.whenComplete(
+                    (reply, failure) -> {
+                        if (failure == null) {
+                            beside.onAccepted(request);
+                        } else {
+                            call.cancel("the caller has given up", null);
+                        }
+                    });
+        }
+        return listener.reply;
     }
 
     /**
@@ -62,9 +90,9 @@ final class GrpcConnection implements Connection {
         channel.notifyWhenStateChanged(ConnectivityState.READY, task);
     }
 
-    private <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method) {
+    private <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
         Channels.reconnect(channel);
-        return Channels.newCall(method, CallOptions.DEFAULT, channel);
+        return Channels.newCall(method, options, channel);
     }
 
     private <A> boolean start(
@@ -81,7 +109,7 @@ final class GrpcConnection implements Connection {
 
     @Override
     public FeedStream follow(FeedRequest request, FeedListener listener) {
-        FeedCall feed = new FeedCall(newCall(PortWire.FEED), listener);
+        FeedCall feed = new FeedCall(newCall(PortWire.FEED, CallOptions.DEFAULT), listener);
         feed.isOpen = start(feed.call, feed, credentials.secret());
         if (feed.isOpen) {
             feed.call.sendMessage(request);

@@ -54,7 +54,7 @@ public final class GrpcHost implements ClientHost {
     @SuppressWarnings("deprecation")
     public GrpcHost(Credentials credentials) {
         this.credentials = credentials;
-        this.network = new NioEventLoopGroup(1, threads.factory("client-network"));
+        this.network = new NioEventLoopGroup(1, threads.factory("client-loop"));
         this.loop = network.next();
         this.workers =
                 Executors.newCachedThreadPool(

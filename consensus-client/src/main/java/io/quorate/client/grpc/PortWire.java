@@ -1,18 +1,22 @@
 package io.quorate.client.grpc;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.protobuf.ProtoUtils;
 import io.quorate.admin.wire.GroupMessages;
 import io.quorate.admin.wire.Headers;
+import io.quorate.api.session.CallerFailure;
 import io.quorate.client.channel.BytesMarshaller;
 import io.quorate.client.channel.Channels;
 import io.quorate.client.group.NoAnswer;
+import io.quorate.client.group.PortMethod;
 import io.quorate.group.v1.Failure;
 import io.quorate.group.v1.FeedReply;
 import io.quorate.group.v1.FeedRequest;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,6 +61,15 @@ final class PortWire {
                 .build();
     }
 
+    static <Q extends Message, A extends Message> MethodDescriptor<Q, A> unary(
+            PortMethod<Q, A> method, Q request) {
+        return method(
+                method.name().toStringUtf8(),
+                MethodDescriptor.MethodType.UNARY,
+                ProtoUtils.marshaller(request),
+                ProtoUtils.marshaller(method.reply()));
+    }
+
     static Metadata headers(String token) {
         Metadata headers = new Metadata();
         if (!token.isEmpty()) {
@@ -65,15 +78,26 @@ final class PortWire {
         return headers;
     }
 
-    /** The failure, for what was never sent on it, of a stream that has ended. */
+    /**
+     * The failure, for what was never sent on it, of a stream that has ended. A port that has no
+     * room for the stream counts as unreachable, so that another is tried.
+     */
     static RuntimeException failureOf(String endpoint, Status status, Metadata trailers) {
+        Optional<CallerFailure> answer =
+                answerIn(trailers)
+                        .filter(failure -> failure.code() != CallerFailure.Code.OVERLOADED);
+        return answer.isPresent() ? answer.get() : NoAnswer.broken(endpoint, reason(status), false);
+    }
+
+    /** The failure that the replica has sent, if it has. */
+    static Optional<CallerFailure> answerIn(Metadata trailers) {
         byte[] sent = trailers.get(ERROR);
         try {
             return sent == null
-                    ? NoAnswer.broken(endpoint, reason(status), false)
-                    : GroupMessages.failureOf(Failure.parseFrom(sent));
+                    ? Optional.empty()
+                    : Optional.of(GroupMessages.failureOf(Failure.parseFrom(sent)));
         } catch (InvalidProtocolBufferException e) {
-            return NoAnswer.broken(endpoint, reason(status), false);
+            return Optional.empty();
         }
     }
 
@@ -83,7 +107,7 @@ final class PortWire {
                 : status.getCode() + ": " + Channels.reason(status);
     }
 
-    /** The size limit of a message, if exceeding it has ended a stream. */
+    /** The size limit of a message, if exceeding it has ended a call. */
     static OptionalLong exceededLimit(Status status) {
         Matcher limit = TOO_LARGE.matcher(String.valueOf(status.getDescription()));
         return status.getCode() == Status.Code.RESOURCE_EXHAUSTED && limit.lookingAt()

@@ -81,10 +81,9 @@ class RemoteWorldsTest {
                         .was("setOrdered(true)")
                         .is("setOrdered(false)")
                         .soakOnly(),
-                in(CLIENT + "PortCalls", "a timeout is reported as a refusal")
-                        .was("return new ConsensusException( new ConsensusError.Timeout(timeout),")
-                        .is(
-                                "return new ConsensusException(new ConsensusError.Overloaded(reason, 0),")
+                in(CLIENT + "Command", "an unknown outcome is reported as a refusal")
+                        .was("isUnknown || !mayHaveRun() ? failure : unknownOutcome(failure)")
+                        .is("new ConsensusError.Closed().asException()")
                         .soakOnly(),
                 in(CLIENT + "FeedReader", "a feed resumes at the first entry of a reply")
                         .was("entries.get(entries.size() - 1)")

@@ -42,8 +42,7 @@ final class Links {
         host.transport()
                 .listen(
                         GROUP,
-                        (channel, envelope) ->
-                                deliver(Codec.LONG.decode(envelope.payload())));
+                        (channel, envelope) -> deliver(Codec.LONG.decode(envelope.payload())));
     }
 
     private void deliver(long message) {
