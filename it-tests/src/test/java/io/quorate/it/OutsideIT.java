@@ -37,6 +37,7 @@ class OutsideIT {
                     "shards",
                     "signups",
                     "store",
+                    "transfers",
                     "transport");
 
     @TempDir Path directory;
