@@ -56,6 +56,9 @@ public final class StateLock {
     private final OverloadDetector detector =
             new OverloadDetector(SubmitLimits.DEFAULT.timeout(), System::nanoTime);
 
+    /** Creates a lock that is free. */
+    public StateLock() {}
+
     /** Waits for exclusive use of the state. */
     public void lock() {
         permit.acquireUninterruptibly();

@@ -64,7 +64,8 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
     private volatile @Nullable Running<T> running;
 
     /** The transaction that all queries of a thread share, within {@link #queryOneState}. */
-    @SuppressWarnings("ThreadLocalUsage") // A thread may query several state machines at once.
+    // A thread may query several state machines at once.
+    @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable T> reading = new ThreadLocal<>();
 
     /** Whether a change has failed halfway, so that the store's open batch is unknown. */

@@ -16,6 +16,8 @@
  *   <li>A replica: {@code group} assembles it, {@code session} implements {@code submit}, {@code
  *       admission} refuses an overload, {@code generation} changes its engine, and {@code replica}
  *       connects it to the API.
+ *   <li>What a replica has applied: {@code position} lets reads wait for it, and {@code feed} lets
+ *       an application follow it.
  *   <li>Between replicas: {@code peer} carries requests, {@code forward} work for the leader, and
  *       {@code transfer} snapshots. {@code dual} changes their transport.
  *   <li>Protecting the data: {@code history} keeps groups apart, {@code database} ties a state on

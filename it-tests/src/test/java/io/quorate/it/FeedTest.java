@@ -176,13 +176,13 @@ class FeedTest {
     }
 
     private static StateMachine withFeed(DiskLetters kind, Path database) throws IOException {
-        class InSqlite extends DiskLetters.InSqlite implements FeedSource {
-            InSqlite() throws IOException {
+        class FedSqlite extends DiskLetters.InSqlite implements FeedSource {
+            FedSqlite() throws IOException {
                 super(database);
             }
         }
-        class InRocks extends DiskLetters.InRocks implements FeedSource {
-            InRocks() throws IOException {
+        class FedRocks extends DiskLetters.InRocks implements FeedSource {
+            FedRocks() throws IOException {
                 super(database);
             }
         }
@@ -192,8 +192,8 @@ class FeedTest {
             }
         }
         return switch (kind) {
-            case SQLITE -> new InSqlite();
-            case ROCKSDB -> new InRocks();
+            case SQLITE -> new FedSqlite();
+            case ROCKSDB -> new FedRocks();
             case PLAIN -> new Plain();
         };
     }

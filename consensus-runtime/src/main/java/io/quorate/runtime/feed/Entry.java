@@ -11,7 +11,7 @@ final class Entry {
     /** The step of the last event at an index. */
     private static final int LAST = Integer.MAX_VALUE;
 
-    /** The heap for an entry, the header of its array, and its slots in the ring. */
+    /** The heap for an entry, the header of its array, and its cells in the ring. */
     private static final int OVERHEAD_BYTES = 96;
 
     private static final byte[] NO_BYTES = {};

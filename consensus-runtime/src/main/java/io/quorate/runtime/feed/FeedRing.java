@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariant: it holds every event after {@link #floor} up to {@link #end}, in order.
  */
 final class FeedRing {
-    private static final int SLOTS_MIN = 16;
-    private static final int SLOTS_MAX = 1 << 30;
+    private static final int CELLS_MIN = 16;
+    private static final int CELLS_MAX = 1 << 30;
 
     private final long bytesMax;
 
     /** Its length is a power of two. */
-    private @Nullable Entry[] slots = new Entry[SLOTS_MIN];
+    private @Nullable Entry[] cells = new Entry[CELLS_MIN];
 
     private int head;
     private int count;
@@ -42,7 +42,7 @@ final class FeedRing {
                 index);
         for (Entry event : events) {
             add(event);
-            while (bytes > bytesMax || count == SLOTS_MAX) {
+            while (bytes > bytesMax || count == CELLS_MAX) {
                 dropOldest();
             }
         }
@@ -50,15 +50,15 @@ final class FeedRing {
     }
 
     private void add(Entry event) {
-        if (count == slots.length) {
+        if (count == cells.length) {
             @Nullable Entry[] larger = new Entry[2 * count];
             for (int i = 0; i < count; i++) {
                 larger[i] = get(i);
             }
-            slots = larger;
+            cells = larger;
             head = 0;
         }
-        slots[slotOf(count++)] = event;
+        cells[cellOf(count++)] = event;
         bytes += event.heapBytes();
     }
 
@@ -66,14 +66,14 @@ final class FeedRing {
         Entry oldest = get(0);
         floor = oldest.withoutEvent();
         bytes -= oldest.heapBytes();
-        slots[head] = null;
-        head = slotOf(1);
+        cells[head] = null;
+        head = cellOf(1);
         count--;
     }
 
     /** Begins again at a state whose events are unknown. */
     synchronized void restartAt(long index) {
-        slots = new Entry[SLOTS_MIN];
+        cells = new Entry[CELLS_MIN];
         head = 0;
         count = 0;
         bytes = 0;
@@ -108,10 +108,10 @@ final class FeedRing {
     }
 
     private Entry get(int offset) {
-        return Objects.requireNonNull(slots[slotOf(offset)]);
+        return Objects.requireNonNull(cells[cellOf(offset)]);
     }
 
-    private int slotOf(int offset) {
-        return (head + offset) & (slots.length - 1);
+    private int cellOf(int offset) {
+        return (head + offset) & (cells.length - 1);
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class HistoryNames {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private record Known(long[] names, long atNanos) {}
+    private record Known(List<Long> names, long atNanos) {}
 
     private final Supplier<List<String>> ids;
     private final LongSupplier nanoTime;
@@ -37,43 +37,35 @@ public final class HistoryNames {
     }
 
     boolean isKnown() {
-        return known != null || read().length > 0;
+        return known != null || !read().isEmpty();
     }
 
     /** The position with this index. The history must be known. */
     Position at(long index) {
         Known last = known;
         boolean isFresh = last != null && nanoTime.getAsLong() - last.atNanos < REFRESH_NANOS;
-        return new Position((last != null && isFresh ? last.names : read())[0], index);
+        return new Position((last != null && isFresh ? last.names : read()).get(0), index);
     }
 
     /** Why a position is refused; null if it is this group's, or the history is not known yet. */
     @Nullable ConsensusError refusalOf(Position position) {
         Known last = known;
-        if (position.equals(Position.START) || (last != null && has(last.names, position))) {
+        if (position.equals(Position.START)
+                || (last != null && last.names.contains(position.history()))) {
             return null;
         }
-        long[] names = read();
-        return names.length == 0 || has(names, position)
+        List<Long> names = read();
+        return names.isEmpty() || names.contains(position.history())
                 ? null
                 : new ConsensusError.Mismatch(
                         "history of a position, which is of another group or from before a restore",
-                        HexFormat.of().toHexDigits(names[0]),
+                        HexFormat.of().toHexDigits(names.get(0)),
                         HexFormat.of().toHexDigits(position.history()));
     }
 
-    private static boolean has(long[] names, Position position) {
-        for (long name : names) {
-            if (name == position.history()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private long[] read() {
-        long[] names = ids.get().stream().mapToLong(HistoryNames::hash).toArray();
-        if (names.length > 0) {
+    private List<Long> read() {
+        List<Long> names = ids.get().stream().map(HistoryNames::hash).toList();
+        if (!names.isEmpty()) {
             known = new Known(names, nanoTime.getAsLong());
         }
         return names;
