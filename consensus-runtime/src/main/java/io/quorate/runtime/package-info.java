@@ -22,8 +22,8 @@
  *       {@code transfer} snapshots. {@code dual} changes their transport.
  *   <li>Protecting the data: {@code history} keeps groups apart, {@code database} ties a state on
  *       disk to its group, {@code digest} compares states, {@code repair} mends a storage, and
- *       {@code rejoin} replaces a lost one. {@code backup} writes backups, and {@code restore}
- *       restores them.
+ *       {@code rejoin} replaces a lost one. {@code start} runs both as a replica starts. {@code
+ *       backup} writes backups, and {@code restore} restores them.
  *   <li>Many groups: {@code node} hosts them, and {@code placement} moves them between nodes.
  *   <li>Small tools: {@code support}, and {@code poll} for waiting.
  * </ul>

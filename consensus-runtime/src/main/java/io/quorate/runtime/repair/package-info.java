@@ -2,7 +2,7 @@
  * Detects damage in a storage, and repairs it with commands and snapshots from peers.
  *
  * <p>Begin at {@link Repair}, which has the steps. A node with one group enters through {@link
- * RepairableGroup}, and {@code ReplicaStart} repairs until it can start.
+ * RepairableGroup}, and {@code start.ReplicaStart} repairs until it can start.
  *
  * <ul>
  *   <li>At the damaged node: {@code RepairPlan} lists the records of the repaired log, and {@code
