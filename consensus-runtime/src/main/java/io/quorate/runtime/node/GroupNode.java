@@ -518,12 +518,15 @@ public final class GroupNode implements ReplicaRuntime.Node {
         // The owner of a nested node has its own way out of a lost log.
         if (!(gate instanceof NestedTransport && why instanceof ConsensusError.Amnesia)) {
             LOG.error(
-                    "node {} stops{}: {}",
+                    "node {} stops{}: {}{}",
                     node.self(),
                     why instanceof ConsensusError.Corrupt
                             ? ", and a restart repairs what it can"
                             : "",
-                    why.message());
+                    why.message(),
+                    why instanceof ConsensusError.Amnesia
+                            ? "; ReplicaNode.replace does both, for all groups"
+                            : "");
         }
         loop.stop();
         failRepairs(why);

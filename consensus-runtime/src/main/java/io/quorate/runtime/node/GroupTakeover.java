@@ -6,6 +6,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
 import io.quorate.api.ReplacementStatus.Failure;
 import io.quorate.api.ReplacementStatus.Reason;
 import io.quorate.api.ReplacementStatus.Step;
@@ -320,14 +321,15 @@ final class GroupTakeover {
             return alive();
         }
         List<NodeId> down =
-                withoutLost(parts.plan().nodes()).stream()
-                        .map(Member::id)
-                        .filter(id -> !parts.peers().isAlive(id))
+                node.links().stream()
+                        .filter(link -> !link.connected())
+                        .map(PeerLink::peer)
+                        .filter(id -> !id.equals(plan.lost()))
                         .toList();
         return new GivenUp(
                 Reason.NO_QUORUM,
                 "no leader has answered"
-                        + (down.isEmpty() ? "" : ", and the nodes " + down + " are silent")
+                        + (down.isEmpty() ? "" : ", and the nodes " + down + " are out of reach")
                         + "; start the group's other members and open it there, or restore it from a backup if a majority is lost");
     }
 

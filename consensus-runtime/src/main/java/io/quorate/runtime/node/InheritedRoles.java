@@ -6,7 +6,6 @@ import io.quorate.api.ReservedGroups;
 import io.quorate.api.Storage;
 import io.quorate.runtime.support.Fields;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -25,12 +24,13 @@ final class InheritedRoles {
 
     private final Storage storage;
     private final Map<Integer, Member.Role> roles;
-    private Map<Integer, Member.Role> durable;
+
+    /** Empty at first: a record whose write has failed may be readable, and still get lost. */
+    private Map<Integer, Member.Role> durable = Map.of();
 
     InheritedRoles(Storage storage) {
         this.storage = storage;
         this.roles = Fields.read(storage.note(NOTE).orElse(Bytes.EMPTY), InheritedRoles::read);
-        this.durable = Map.copyOf(roles);
     }
 
     /** A group's role, as it is durably stored. */
@@ -49,16 +49,19 @@ final class InheritedRoles {
     /** Makes the changes of all groups durable at once. Blocks. */
     void store() {
         if (!roles.equals(durable)) {
-            storage.putNote(NOTE, Fields.write(this::write));
+            storage.putNote(NOTE, encode(roles));
             durable = Map.copyOf(roles);
         }
     }
 
-    private void write(DataOutputStream out) throws IOException {
-        for (Map.Entry<Integer, Member.Role> entry : roles.entrySet()) {
-            out.writeShort(entry.getKey());
-            out.writeBoolean(entry.getValue() == Member.Role.VOTER);
-        }
+    static Bytes encode(Map<Integer, Member.Role> roles) {
+        return Fields.write(
+                out -> {
+                    for (Map.Entry<Integer, Member.Role> entry : roles.entrySet()) {
+                        out.writeShort(entry.getKey());
+                        out.writeBoolean(entry.getValue() == Member.Role.VOTER);
+                    }
+                });
     }
 
     static Map<Integer, Member.Role> read(DataInputStream in) throws IOException {

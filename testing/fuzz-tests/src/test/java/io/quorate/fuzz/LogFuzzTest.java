@@ -1,5 +1,7 @@
 package io.quorate.fuzz;
 
+import static java.util.Map.entry;
+
 import io.quorate.paxos.core.PaxosRecordParsers;
 import io.quorate.raft.core.RaftRecordParsers;
 import io.quorate.runtime.digest.DigestParsers;
@@ -16,17 +18,18 @@ class LogFuzzTest extends CombinedTarget {
 
     LogFuzzTest() {
         super(
-                Map.of(
-                        'w', WalParser.storages(),
-                        'r', RaftRecordParsers.logs(),
-                        'R', RaftRecordParsers.snapshotHeaders(),
-                        'p', PaxosRecordParsers.logs(),
-                        'P', PaxosRecordParsers.configurations(),
-                        'b', HostParsers.knownBoots(),
-                        'h', HistoryParsers.records(),
-                        'g', GenerationParsers.chains(),
-                        'c', NodeParsers.catalogs(),
-                        'd', DigestParsers.divergenceMarks()));
+                Map.ofEntries(
+                        entry('w', WalParser.storages()),
+                        entry('r', RaftRecordParsers.logs()),
+                        entry('R', RaftRecordParsers.snapshotHeaders()),
+                        entry('p', PaxosRecordParsers.logs()),
+                        entry('P', PaxosRecordParsers.configurations()),
+                        entry('b', HostParsers.knownBoots()),
+                        entry('h', HistoryParsers.records()),
+                        entry('g', GenerationParsers.chains()),
+                        entry('c', NodeParsers.catalogs()),
+                        entry('i', NodeParsers.roles()),
+                        entry('d', DigestParsers.divergenceMarks())));
     }
 
     @Override

@@ -163,7 +163,7 @@ class GroupSimulationTest {
                 new PlantedMistake(
                         "the role of a lost node is not stored",
                         "node/InheritedRoles",
-                        "storage.putNote(NOTE, Fields.write(this::write));",
+                        "storage.putNote(NOTE, encode(roles));",
                         ""),
                 new PlantedMistake(
                         "a lost node leaves first, whatever its address",

@@ -6,6 +6,7 @@ import static io.quorate.fuzz.Samples.VALUE;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.Member;
 import io.quorate.api.MembershipChange;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
@@ -42,6 +43,13 @@ public final class NodeParsers {
                 payload -> Parser.required(Optional.ofNullable(GroupFrame.decode(payload))),
                 GroupFrame::encode,
                 List.of(new GroupFrame(1, LINEAGE, 9, VALUE)));
+    }
+
+    public static Parser roles() {
+        return Parser.ofCodec(
+                note -> Fields.read(note, InheritedRoles::read),
+                InheritedRoles::encode,
+                List.of(Map.of(7, Member.Role.VOTER)));
     }
 
     public static Parser catalogs() {
