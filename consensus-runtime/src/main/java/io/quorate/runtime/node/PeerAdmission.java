@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *       counts on its own how often the group was added ({@link Lineage#life}), so the counts can
  *       differ. A founder that has accepted no message yet therefore adopts a peer's higher count.
  *       It first waits, since its application may be about to remove and add it once more: it would
- *       then count higher than its peers, and could never return to a life in which it has voted.
+ *       then count higher than its peers, and could never return to a life in which it took part.
  *   <li>A founder takes part once half of the founders have acknowledged its node's boot. If the
  *       node has lost earlier data, one of them detects that.
  *   <li>A founder without a backup does not begin while another founder says that it has one.
