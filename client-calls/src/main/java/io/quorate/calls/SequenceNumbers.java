@@ -1,7 +1,8 @@
 package io.quorate.calls;
 
 import java.util.ArrayDeque;
-import java.util.TreeSet;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -12,9 +13,13 @@ import org.jspecify.annotations.Nullable;
 public final class SequenceNumbers {
 
     private final int windowSize;
-    private final TreeSet<Long> open = new TreeSet<>();
+
+    /** The numbers above the acknowledged ones that have ended. */
+    private final Set<Long> ended = new HashSet<>();
+
     private final ArrayDeque<CompletableFuture<Long>> queue = new ArrayDeque<>();
     private long last;
+    private long acknowledged;
     private boolean assigning;
 
     /**
@@ -34,22 +39,42 @@ public final class SequenceNumbers {
         return number;
     }
 
+    /**
+     * Takes the next number, for an owner who has found {@linkplain #hasRoom room}, and never waits
+     * in {@link #next}.
+     */
+    public synchronized long take() {
+        if (!hasRoom() || !queue.isEmpty()) {
+            throw new IllegalStateException("the number after " + last + " is not free");
+        }
+        return ++last;
+    }
+
     /** Whether the next number is within the window. */
     public synchronized boolean hasRoom() {
         return last - acknowledged() < windowSize;
     }
 
-    /** Records that the command with this number will not be sent again. */
+    /** Records, once for each number, that its command will not be sent again. */
     public void end(long number) {
         synchronized (this) {
-            open.remove(number);
+            if (number != acknowledged + 1) {
+                ended.add(number);
+            } else {
+                do {
+                    acknowledged++;
+                } while (!ended.isEmpty() && ended.remove(acknowledged + 1));
+            }
+            if (queue.isEmpty()) {
+                return;
+            }
         }
         assignNumbers();
     }
 
     /** The highest number up to which no command will be sent again. */
     public synchronized long acknowledged() {
-        return open.isEmpty() ? last : open.first() - 1;
+        return acknowledged;
     }
 
     /**
@@ -73,7 +98,6 @@ public final class SequenceNumbers {
                     return;
                 }
                 number = ++last;
-                open.add(number);
             }
             first.complete(number);
         }

@@ -1,5 +1,6 @@
 package io.quorate.client.group;
 
+import com.google.protobuf.ByteString;
 import io.quorate.api.ConsensusException;
 import io.quorate.calls.SequenceNumbers;
 import io.quorate.group.v1.SubmitReply;
@@ -33,7 +34,10 @@ final class Session {
 
     Session(OptionalInt group, String id) {
         this.id = id;
-        this.request = SubmitRequest.newBuilder().setSession(id).setOrdered(true);
+        this.request =
+                SubmitRequest.newBuilder()
+                        .setSessionBytes(ByteString.copyFromUtf8(id))
+                        .setOrdered(true);
         group.ifPresent(request::setGroup);
     }
 
@@ -47,7 +51,7 @@ final class Session {
 
     /** Gives a command its number, if there is {@linkplain #hasRoom room}. */
     void add(Command command) {
-        command.sequence = numbers.next().join();
+        command.sequence = numbers.take();
         commands.add(command);
         bytes += command.bytes.size();
     }

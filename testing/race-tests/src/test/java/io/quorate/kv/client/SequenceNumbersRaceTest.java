@@ -16,10 +16,9 @@ class SequenceNumbersRaceTest {
     @RaceTest(
             @Planted(
                     in = SequenceNumbers.class,
-                    right =
-                            "if (first == null) { assigning = false; return; } number = ++last; open.add(number); }",
+                    right = "if (first == null) { assigning = false; return; } number = ++last; }",
                     wrong =
-                            "number = first == null ? 0 : ++last; if (first != null) { open.add(number); } } if (first == null) { synchronized (this) { assigning = false; } return; }"))
+                            "number = first == null ? 0 : ++last; } if (first == null) { synchronized (this) { assigning = false; } return; }"))
     void eachCommandGetsItsOwnNumber() {
         explore(
                 100,
