@@ -108,7 +108,7 @@ final class Calls implements Client<NodeConnection>, AutoCloseable {
                         config.endpoints(),
                         config.followLeader(),
                         endpoint -> security.token().isEmpty() || security.mayShowTokenAt(endpoint),
-                        System::nanoTime);
+                        Calls::nanoTime);
         this.timer = timer;
         this.workers = workers;
     }
@@ -156,9 +156,17 @@ final class Calls implements Client<NodeConnection>, AutoCloseable {
                 .start();
     }
 
+    /**
+     * The clock of routes and deadlines. A race test replaces only calls, not references to a
+     * method.
+     */
+    static long nanoTime() {
+        return System.nanoTime();
+    }
+
     /** The deadline of a call that starts now, by {@link System#nanoTime}. */
     long deadline() {
-        return System.nanoTime() + Math.min(timeoutNanos(), timeLeft.get().toNanos());
+        return nanoTime() + Math.min(timeoutNanos(), timeLeft.get().toNanos());
     }
 
     @Override

@@ -32,7 +32,7 @@ final class NodeConnection extends Node {
      * @param connect creates the connection for calls that may be forwarded
      */
     NodeConnection(KvConnection connection, Supplier<KvConnection> connect) {
-        super(System::nanoTime);
+        super(Calls::nanoTime);
         this.connection = connection;
         this.reach = new Reach(connection);
         this.connect = connect;
