@@ -23,16 +23,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The open client port of a replica or of a node with many groups. It shares no thread, connection
  * or memory with the admin port.
  */
 final class ClientPort implements AdminPortProvider.Port {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ClientPort.class);
 
     private static final int CALLS_PER_CONNECTION_MAX = 256;
     private static final int SPARE_CONNECTIONS = 128;
@@ -41,6 +37,7 @@ final class ClientPort implements AdminPortProvider.Port {
     private final OpenParts parts;
     private final PortCredentials credentials;
     private final PortConnections connections;
+    private final RefusalLog log = new RefusalLog();
     private final SecureRandom random = new SecureRandom();
 
     /** Finds the replica for the group of a request. */
@@ -80,7 +77,7 @@ final class ClientPort implements AdminPortProvider.Port {
                                         replicas.apply(group), decoding.of(user), random::nextLong),
                         settings.resultBytesMax());
         ServedCall.Port port =
-                new ServedCall.Port(calls, credentials.guard(), new RefusalLog(), memory, loop);
+                new ServedCall.Port(calls, credentials.guard(), log, memory, loop);
         GroupMethods methods = new GroupMethods(port, connections, settings.feedsMax());
         network.scheduleWithFixedDelay(
                 methods::sendHeartbeats,
@@ -105,9 +102,10 @@ final class ClientPort implements AdminPortProvider.Port {
     }
 
     private void evict(Attributes connection) {
-        LOG.warn(
-                "the client port is at twice its buffered_bytes_max, and closes the connection from {}, which holds the most",
-                connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+        log.warn(
+                "a connection",
+                connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
+                "the client port is at twice its buffered_bytes_max, and this one holds the most");
         connections.close(connection);
     }
 

@@ -17,6 +17,7 @@ final class ClientPortSettings {
     private static final String BUFFERED_BYTES_MAX = "buffered_bytes_max";
 
     private static final int ADDRESS_LENGTH_MAX = 300;
+    private static final long BUFFERED_BYTES_USUAL_MAX = 64 << 20;
 
     /** What a request may have beside its command. */
     private static final int REQUEST_OVERHEAD_BYTES = 64 << 10;
@@ -47,10 +48,10 @@ final class ClientPortSettings {
                                             "The most feeds that clients follow at a time."),
                                     Setting.size(
                                             BUFFERED_BYTES_MAX,
-                                            64 << 20,
-                                            1 << 20,
+                                            0,
+                                            0,
                                             2L << 30,
-                                            "The requests and replies in memory above which calls are refused. At twice as much, connections are closed. A result may have half as much.")))
+                                            "The requests and replies in memory above which calls are refused; if 0, an eighth of the heap, and at most 64MiB. At twice as much, connections are closed. A result may have half as much.")))
                     .toList();
 
     private final PortSettings port;
@@ -112,7 +113,9 @@ final class ClientPortSettings {
     }
 
     long bufferedBytesMax() {
-        return values.size(BUFFERED_BYTES_MAX);
+        long given = values.size(BUFFERED_BYTES_MAX);
+        long usual = Math.min(BUFFERED_BYTES_USUAL_MAX, Runtime.getRuntime().maxMemory() / 8);
+        return given > 0 ? given : Math.max(usual, 2L * port.plan().commandBytesMax());
     }
 
     int requestBytesMax() {

@@ -1,6 +1,5 @@
 package io.quorate.admin.port;
 
-import io.quorate.admin.access.Caller;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,7 @@ final class RefusalLog {
 
     private final AtomicLong warnedNanos = new AtomicLong(System.nanoTime() - WARNING_NANOS);
 
-    void warn(String what, Caller caller, @Nullable String reason) {
+    void warn(String what, @Nullable Object caller, @Nullable String reason) {
         long now = System.nanoTime();
         long last = warnedNanos.get();
         if (now - last >= WARNING_NANOS && warnedNanos.compareAndSet(last, now)) {

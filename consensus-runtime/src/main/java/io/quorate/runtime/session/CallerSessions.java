@@ -11,7 +11,7 @@ import io.quorate.runtime.Invariant;
 final class CallerSessions {
 
     /** Above this, sessions are closed; above twice this, calls are refused until they are. */
-    static final long KEPT_BYTES_MAX = 64 << 20;
+    static final long KEPT_BYTES_MAX = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 8);
 
     /** Hears of the callers' sessions, on the apply thread. */
     interface Listener {
