@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.support.Fields;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -12,6 +13,21 @@ class AnnouncementsTest {
 
     private static final int BYTES_OF_0_4_0 = Integer.BYTES + Long.BYTES;
     private static final int BYTES = BYTES_OF_0_4_0 + 1 + Long.BYTES;
+
+    @Test
+    void onlyABuildThatKnowsRemoteCallersAnnouncesAClientAddress() {
+        Announcements peer = new Announcements(NodeId.of(2), 0, () -> 0, () -> 0);
+        peer.setClientAddress(() -> "host2:7300");
+        Announcements heard = new Announcements(NodeId.of(1), 0, () -> 0, () -> 0);
+
+        heard.read(NodeId.of(2), Fields.write(peer::writeOwn).asByteBuffer());
+        heard.read(NodeId.of(3), ByteBuffer.allocate(BYTES));
+
+        assertThat(heard.clientAddressOf(NodeId.of(2))).isEqualTo("host2:7300");
+        assertThat(heard.knowsCallers(NodeId.of(2), 0)).contains(true);
+        assertThat(heard.knowsCallers(NodeId.of(3), 0)).contains(false);
+        assertThat(heard.knowsCallers(NodeId.of(4), 0)).isEmpty();
+    }
 
     @Test
     void callsAreOrderedOnlyOnceEveryMemberKnowsHow() {

@@ -159,6 +159,22 @@ class DeduplicatorTest {
     }
 
     @Test
+    void aLateCopyOfItsOpeningBringsNoCallersSessionBack() {
+        long tag = CallerIds.tag("alice", 7);
+        long session = CallerIds.session(tag, 1);
+        Bytes open = new SessionCommand.OpenForCaller(1_000, 500, tag).encode();
+        Bytes call = new SessionCommand.Call(1_000, session, 1, 0, null, PAY).encode();
+        apply(open);
+        assertThat(apply(call).kind()).isEqualTo(Kind.APPLIED);
+        apply(new SessionCommand.CloseForCaller(session).encode());
+
+        apply(open);
+
+        assertThat(apply(call).kind()).isEqualTo(Kind.SESSION_EXPIRED);
+        assertThat(state.count).isEqualTo(1);
+    }
+
+    @Test
     void anIdleSessionLetsTheGroupForgetLargeResults() {
         DurableCount durable = new DurableCount();
         use(durable);

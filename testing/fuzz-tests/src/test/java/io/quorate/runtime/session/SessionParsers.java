@@ -5,6 +5,7 @@ import static io.quorate.fuzz.Samples.VALUE;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.NodeId;
 import io.quorate.api.session.SessionTable;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
@@ -32,6 +33,8 @@ public final class SessionParsers {
                 List.of(
                         new SessionCommand.Blank(),
                         new SessionCommand.Open(5, 1000),
+                        new SessionCommand.OpenForCaller(5, 1000, Long.MIN_VALUE),
+                        new SessionCommand.CloseForCaller(Long.MIN_VALUE),
                         new SessionCommand.Call(5, 1, 2, 1, null, VALUE, false),
                         new SessionCommand.Call(
                                 5, 1, 3, 1, new SessionCommand.Key(1000, 9, KEY), VALUE, true)));
@@ -57,6 +60,19 @@ public final class SessionParsers {
 
     private static Bytes unmarked(Bytes command) {
         return command.slice(SessionCommand.MARK.size(), command.size());
+    }
+
+    /** What follows a peer's clock. Older builds send less, so nothing is refused. */
+    public static Parser announcements() {
+        Announcements own = new Announcements(Samples.SELF, 2, () -> 3, () -> 0);
+        own.setClientAddress(() -> "host1:7300");
+        return Parser.of(
+                () -> List.of(Fields.write(own::writeOwn)),
+                input -> {
+                    Announcements heard = new Announcements(NodeId.of(9), 0, () -> 0, () -> 0);
+                    heard.read(Samples.SELF, input.asByteBuffer());
+                    return heard.clientAddressOf(Samples.SELF);
+                });
     }
 
     public static Parser outcomes() {
