@@ -30,6 +30,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>consensus-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>consensus-admin</artifactId>
       <scope>runtime</scope>
     </dependency>

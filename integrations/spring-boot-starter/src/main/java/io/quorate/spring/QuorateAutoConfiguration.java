@@ -142,14 +142,20 @@ public class QuorateAutoConfiguration {
 
     /**
      * Tests {@code quorate.enabled}. It binds the value as a boolean, as Spring does for
-     * configuration properties, so that a misspelled value is an error.
+     * configuration properties, so that a misspelled value is an error. By default, only an
+     * application that is just a client has no replica.
      */
     static final class Enabled implements Condition {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             return Binder.get(context.getEnvironment())
                     .bind("quorate.enabled", Boolean.class)
-                    .orElse(true);
+                    .orElseGet(
+                            () ->
+                                    QuorateClientAutoConfiguration.isGiven(
+                                                    context, "quorate.members")
+                                            || !QuorateClientAutoConfiguration.isGiven(
+                                                    context, "quorate.client.endpoints"));
         }
     }
 }

@@ -32,6 +32,7 @@ record QuorateProperties(
         @DefaultValue Map<String, Map<String, String>> storages,
         @DefaultValue Map<String, String> admin,
         @DefaultValue Map<String, String> clientPort,
+        @DefaultValue Client client,
         @DefaultValue Map<String, String> backup,
         @DefaultValue Submit submit) {
 
@@ -40,6 +41,23 @@ record QuorateProperties(
             @Nullable String to,
             @DefaultValue("" + TransportChange.PORT_OFFSET) int portOffset,
             @DefaultValue Map<String, String> settings) {}
+
+    record Client(
+            @DefaultValue List<String> endpoints,
+            @Nullable Duration timeout,
+            boolean tls,
+            @Nullable String tlsTrust,
+            @Nullable String tlsCertificate,
+            @Nullable String tlsKey,
+            @Nullable String token,
+            @Nullable String tokenFile,
+            boolean allowPlainTokens) {
+        /** Leaves out the token. */
+        @Override
+        public String toString() {
+            return "a client of " + endpoints;
+        }
+    }
 
     record Submit(
             @Nullable Duration timeout,

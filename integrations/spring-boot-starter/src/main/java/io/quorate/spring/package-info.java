@@ -2,7 +2,8 @@
  * Makes a {@link io.quorate.api.Replica} from an application's properties and its state machine
  * bean.
  *
- * <p>Begin at {@link QuorateAutoConfiguration}.
+ * <p>Begin at {@link QuorateAutoConfiguration}. {@link QuorateClientAutoConfiguration} makes a
+ * client of other processes' replicas.
  *
  * <ul>
  *   <li>Beans that an application may add: {@link ReplicaCustomizer}, and for many groups {@link

@@ -17,6 +17,8 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TypedReplica;
 import io.quorate.api.TypedStateMachine;
+import io.quorate.client.RemoteClient;
+import io.quorate.client.RemoteGroup;
 import io.quorate.micrometer.ReplicaNodeMetrics;
 import io.quorate.process.UnusedPorts;
 import io.quorate.runtime.generation.SwitchableEngine;
@@ -294,6 +296,41 @@ class StarterTest {
                                         .getFailure()
                                         .hasStackTraceContaining("quorate.admin: ")
                                         .hasStackTraceContaining("tls-kye"));
+    }
+
+    @Test
+    void propertiesOpenTheClientPortAndMakeAClientWithoutAReplica() throws IOException {
+        String port = "127.0.0.1:" + UnusedPorts.find(1).get(0);
+        ApplicationContextRunner client =
+                new ApplicationContextRunner()
+                        .withConfiguration(
+                                AutoConfigurations.of(
+                                        QuorateAutoConfiguration.class,
+                                        QuorateClientAutoConfiguration.class))
+                        .withPropertyValues(
+                                "quorate.client.endpoints[0]=" + port, "quorate.client.timeout=1m");
+
+        application
+                .withPropertyValues(
+                        "quorate.client-port.listen=" + port, "quorate.client-port.feeds-max=1")
+                .run(
+                        replica ->
+                                client.run(
+                                        context -> {
+                                            RemoteGroup<Long, Long> sum =
+                                                    context.getBean(RemoteClient.class)
+                                                            .typed(Codec.LONG, Codec.LONG);
+                                            assertThat(sum.submit(5L).toCompletableFuture().join())
+                                                    .isEqualTo(5);
+                                            assertThat(context).doesNotHaveBean(Replica.class);
+                                        }));
+        client.withPropertyValues("quorate.client.tls-key=key.pem")
+                .run(
+                        context ->
+                                assertThat(context)
+                                        .getFailure()
+                                        .hasStackTraceContaining(
+                                                "quorate.client.tls-certificate: "));
     }
 
     @Test

@@ -1,0 +1,89 @@
+package io.quorate.spring;
+
+import io.quorate.client.RemoteClient;
+import io.quorate.client.RemoteClientBuilder;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Creates a {@link RemoteClient} if {@code quorate.client.endpoints} names a replica. */
+@AutoConfiguration
+@Conditional(QuorateClientAutoConfiguration.HasEndpoints.class)
+@EnableConfigurationProperties(QuorateProperties.class)
+public class QuorateClientAutoConfiguration {
+
+    @Bean(destroyMethod = "close")
+    @ConditionalOnMissingBean
+    RemoteClient quorateClient(QuorateProperties properties) {
+        QuorateProperties.Client given = properties.client();
+        RemoteClientBuilder builder =
+                PropertyChecks.parsed(
+                        "client.endpoints", () -> RemoteClient.builder(given.endpoints()));
+        set("timeout", given.timeout(), builder::timeout);
+        setTls(given, builder);
+        if (given.token() != null && given.tokenFile() != null) {
+            throw PropertyChecks.invalid("client.token", "set either this or token-file");
+        }
+        set("token", given.token(), builder::token);
+        set("token-file", given.tokenFile(), file -> builder.tokenFile(Path.of(file)));
+        if (given.allowPlainTokens()) {
+            builder.allowPlainTokens();
+        }
+        return PropertyChecks.parsed("client", builder::connect);
+    }
+
+    private static void setTls(QuorateProperties.Client given, RemoteClientBuilder builder) {
+        if (given.tls()) {
+            builder.tls();
+        }
+        set("tls-trust", given.tlsTrust(), file -> builder.tls(Path.of(file)));
+        String certificate = given.tlsCertificate();
+        String key = given.tlsKey();
+        if (certificate != null && key != null) {
+            set(
+                    "tls-certificate",
+                    certificate,
+                    file -> builder.certificate(Path.of(file), Path.of(key)));
+        } else if (certificate != null || key != null) {
+            throw PropertyChecks.invalid(
+                    "client.tls-certificate", "it and tls-key need each other");
+        }
+    }
+
+    private static <T> void set(String property, @Nullable T value, Consumer<T> setter) {
+        if (value != null) {
+            PropertyChecks.parsed(
+                    "client." + property,
+                    () -> {
+                        setter.accept(value);
+                        return value;
+                    });
+        }
+    }
+
+    /** Whether a list has an element, be it written as one text or as several. */
+    static boolean isGiven(ConditionContext context, String property) {
+        return !Binder.get(context.getEnvironment())
+                .bind(property, Bindable.listOf(String.class))
+                .orElse(List.of())
+                .isEmpty();
+    }
+
+    static final class HasEndpoints implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return isGiven(context, "quorate.client.endpoints");
+        }
+    }
+}
