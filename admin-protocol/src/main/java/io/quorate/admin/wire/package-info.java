@@ -1,4 +1,6 @@
-/** What both ends of a call share, with or without keys: TLS, roles and errors. Internal. */
+/**
+ * What both ends of a call share, with or without keys: TLS, roles, errors and batches. Internal.
+ */
 @NullMarked
 package io.quorate.admin.wire;
 
