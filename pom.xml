@@ -1175,6 +1175,7 @@
               <!-- The API of docs/VERSIONS.md. What is internal within it has the tag @hidden. -->
               <sourceFileIncludes>
                 <include>io/quorate/admin/v1/*.java</include>
+                <include>io/quorate/group/v1/*.java</include>
                 <include>io/quorate/api/*.java</include>
                 <include>io/quorate/api/session/*.java</include>
                 <include>io/quorate/api/support/*.java</include>

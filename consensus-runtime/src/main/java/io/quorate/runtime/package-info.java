@@ -17,7 +17,7 @@
  *       admission} refuses an overload, {@code generation} changes its engine, and {@code replica}
  *       connects it to the API.
  *   <li>What a replica has applied: {@code position} lets reads wait for it, and {@code feed} lets
- *       an application follow it.
+ *       an application follow it. {@code caller} serves other processes.
  *   <li>Between replicas: {@code peer} carries requests, {@code forward} work for the leader, and
  *       {@code transfer} snapshots. {@code dual} changes their transport.
  *   <li>Protecting the data: {@code history} keeps groups apart, {@code database} ties a state on

@@ -230,6 +230,7 @@ class ArchitectureTest {
                         "io.quorate.admin..",
                         "io.quorate.api..",
                         "io.quorate.runtime..",
+                        "io.quorate.group.v1",
                         "io.quorate.kv.health",
                         "io.quorate.kv.v1"));
     }

@@ -76,8 +76,7 @@ final class ClientPort implements AdminPortProvider.Port {
                                 CallerService.of(
                                         replicas.apply(group), decoding.of(user), random::nextLong),
                         settings.resultBytesMax());
-        ServedCall.Port port =
-                new ServedCall.Port(calls, credentials.guard(), log, memory, loop);
+        ServedCall.Port port = new ServedCall.Port(calls, credentials.guard(), log, memory, loop);
         GroupMethods methods = new GroupMethods(port, connections, settings.feedsMax());
         network.scheduleWithFixedDelay(
                 methods::sendHeartbeats,

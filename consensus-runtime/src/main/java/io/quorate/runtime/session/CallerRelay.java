@@ -258,7 +258,8 @@ public final class CallerRelay {
                         });
     }
 
-    @SuppressWarnings("AnnotateFormatMethod") // Its annotation would be a further dependency.
+    // The annotation for format methods would be a further dependency.
+    @SuppressWarnings("AnnotateFormatMethod")
     private static RuntimeException invalid(String template, Object... values) {
         return new ConsensusError.Invalid(String.format(Locale.ROOT, template, values))
                 .asException();

@@ -31,8 +31,8 @@ final class SessionTickets {
      * @throws io.quorate.api.ConsensusException if the text is no ticket
      */
     long sessionOf(String user, String ticket) {
-        int slot = Math.floorMod(ticket.hashCode(), CACHED_MAX);
-        Known known = recent.get(slot);
+        int index = Math.floorMod(ticket.hashCode(), CACHED_MAX);
+        Known known = recent.get(index);
         if (known != null && known.ticket.equals(ticket) && known.user.equals(user)) {
             return known.session;
         }
@@ -45,7 +45,7 @@ final class SessionTickets {
                 CallerIds.session(
                         CallerIds.tag(user, HexFormat.fromHexDigitsToLong(parts.group(1))),
                         HexFormat.fromHexDigitsToLong(parts.group(2)));
-        recent.set(slot, new Known(user, ticket, session));
+        recent.set(index, new Known(user, ticket, session));
         return session;
     }
 }
