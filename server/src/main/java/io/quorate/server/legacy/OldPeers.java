@@ -5,10 +5,13 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Storage;
+import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.kv.v1.StatusRequest;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.rejoin.RejoinHost;
@@ -20,6 +23,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +34,7 @@ public final class OldPeers {
 
     private static final Logger LOG = LoggerFactory.getLogger(OldPeers.class);
     private static final long RETRY_MILLIS = 2_000;
+    private static final long STATUS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final NodeConfig config;
     private final String history;
@@ -37,12 +43,18 @@ public final class OldPeers {
 
     /**
      * @param history the ID of the node's history; peers of another one refuse its calls
-     * @param members those to ask first
+     * @param members those to ask; they name the leader
      */
     public OldPeers(NodeConfig config, String history, List<Member> members) {
         this.config = config;
         this.history = history;
-        this.members = members;
+        this.members =
+                members.stream()
+                        .filter(
+                                each ->
+                                        !each.id().equals(config.self())
+                                                && !each.clientAddress().isEmpty())
+                        .toList();
         this.own = config.clients().asClient().withHistory(Optional.of(history));
     }
 
@@ -52,14 +64,13 @@ public final class OldPeers {
      * @return its position; empty if none has
      */
     public OptionalLong fetchState(Rebuild rebuild, Consumer<String> problems) throws IOException {
-        for (CurrentMembers.Endpoint member :
-                CurrentMembers.ask(config, own, members).endpoints()) {
-            try (StateReceiver receiver = request(member.address(), 0)) {
+        for (Member member : members) {
+            try (StateReceiver receiver = request(member.clientAddress(), 0)) {
                 return OptionalLong.of(rebuild.begin(receiver::copyTo));
             } catch (KvFailure e) {
                 problems.accept(
-                        "node %d at %s: %s"
-                                .formatted(member.node(), member.address(), e.getMessage()));
+                        "node %s at %s: %s"
+                                .formatted(member.id(), member.clientAddress(), e.getMessage()));
             }
         }
         return OptionalLong.empty();
@@ -71,11 +82,11 @@ public final class OldPeers {
     public boolean rejoin(RejoinHost folder, boolean hasData) {
         try {
             while (true) {
-                List<StatusReply> statuses = CurrentMembers.ask(config, own, members).statuses();
-                if (statuses.stream().noneMatch(this::listsAsLearner)) {
+                Optional<StatusReply> status = newestStatus().filter(this::listsAsLearner);
+                if (status.isEmpty()) {
                     return false;
                 }
-                if (tryToRejoin(leaderIn(statuses), folder, hasData)) {
+                if (tryToRejoin(leaderIn(status.get()), folder, hasData)) {
                     return true;
                 }
                 Thread.sleep(RETRY_MILLIS);
@@ -91,6 +102,35 @@ public final class OldPeers {
         }
     }
 
+    /** The status of the member that has committed most. */
+    private Optional<StatusReply> newestStatus() {
+        return members.stream()
+                .flatMap(member -> statusOf(member).stream())
+                .max(Comparator.comparingLong(StatusReply::getDecided));
+    }
+
+    private Optional<StatusReply> statusOf(Member member) {
+        KvConnection connection = PeerConnections.open(own, member.clientAddress());
+        try {
+            return Optional.of(
+                            connection
+                                    .call(
+                                            KvMethod.STATUS,
+                                            StatusRequest.getDefaultInstance(),
+                                            STATUS_NANOS)
+                                    .join())
+                    .filter(status -> status.getCluster().equals(config.cluster().name()));
+        } catch (CompletionException e) {
+            LOG.warn(
+                    "node {} did not report its status: {}",
+                    member.id(),
+                    KvFailure.of(e).getMessage());
+            return Optional.empty();
+        } finally {
+            connection.close();
+        }
+    }
+
     private boolean listsAsLearner(StatusReply status) {
         return member(status, config.self().value()).filter(self -> !self.getVotes()).isPresent();
     }
@@ -99,13 +139,10 @@ public final class OldPeers {
         return status.getMembersList().stream().filter(each -> each.getNode() == node).findFirst();
     }
 
-    private static Optional<String> leaderIn(List<StatusReply> statuses) {
-        return statuses.stream()
-                .sorted(Comparator.comparingLong(StatusReply::getEpoch).reversed())
-                .flatMap(status -> member(status, status.getLeader()).stream())
+    private static Optional<String> leaderIn(StatusReply status) {
+        return member(status, status.getLeader())
                 .map(MemberStatus::getClientAddress)
-                .filter(address -> !address.isEmpty())
-                .findFirst();
+                .filter(address -> !address.isEmpty());
     }
 
     private boolean tryToRejoin(Optional<String> leader, RejoinHost folder, boolean hasData)

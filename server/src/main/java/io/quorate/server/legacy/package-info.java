@@ -3,8 +3,7 @@
  * fetch a state only at the client port. A release that no longer runs beside them can delete this
  * package.
  *
- * <p>{@link StateRequests} answers them. {@link OldPeers} asks them, with {@code CurrentMembers}
- * and {@code StateReceiver}.
+ * <p>{@link StateRequests} answers them. {@link OldPeers} asks them, with a {@code StateReceiver}.
  */
 @NullMarked
 package io.quorate.server.legacy;

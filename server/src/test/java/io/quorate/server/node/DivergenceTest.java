@@ -267,9 +267,19 @@ class DivergenceTest {
                 KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))))) {
             nodes.stop(3);
             admin.remove(NodeId.of(3), OptionalLong.empty(), true);
+            TestNodes.await(
+                    () ->
+                            nodes.ids().stream()
+                                    .noneMatch(
+                                            id ->
+                                                    nodes.node(id)
+                                                            .engineStatus()
+                                                            .orElseThrow()
+                                                            .membership()
+                                                            .contains(NodeId.of(3))));
 
             assertThatThrownBy(() -> Node.rebuild(nodes.config(3)))
-                    .hasMessageContaining("no other member gives its state");
+                    .hasMessageContaining("node 3 is not a member");
         }
     }
 

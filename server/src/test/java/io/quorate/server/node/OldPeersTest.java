@@ -1,0 +1,67 @@
+package io.quorate.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.NodeId;
+import io.quorate.kv.client.KvAdmin;
+import io.quorate.kv.client.KvClient;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.digest.Rebuild;
+import io.quorate.server.http.RepairProbes;
+import io.quorate.server.legacy.OldPeers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Both ends of what nodes up to 0.5.0 do at the client port. {@code UpgradeIT} has real ones. */
+@Tag("slow")
+class OldPeersTest {
+
+    private static final Bytes KEY = Bytes.utf8("key");
+
+    @Test
+    void onlyPeersOfTheOwnHistoryGiveAStateAndOnlyALearnerRejoins(@TempDir Path directory)
+            throws IOException {
+        try (TestNodes nodes =
+                        TestNodes.ledByFirst(
+                                directory,
+                                3,
+                                "consensus.engine=raft",
+                                "consensus.storage=wal",
+                                "server.admin=local");
+                KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))));
+                KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))))) {
+            client.now().put("default", KEY, KEY);
+            long written = nodes.node(1).engineStatus().orElseThrow().applied();
+            nodes.stop(3);
+            NodeConfig config = nodes.config(3);
+            OldPeers own =
+                    new OldPeers(
+                            config, client.status(false).join().getHistory(), config.members());
+            OldPeers foreign = new OldPeers(config, UUID.randomUUID().toString(), config.members());
+            Rebuild rebuild = new Rebuild(config.dataDirectory());
+            LostFolder folder = new LostFolder(new NodeParts(config), new RepairProbes(config));
+            List<String> problems = new ArrayList<>();
+
+            assertThat(foreign.fetchState(rebuild, problems::add)).isEmpty();
+            assertThat(problems).hasSize(2).allMatch(text -> text.contains("another history"));
+            assertThat(own.fetchState(rebuild, problems::add).orElseThrow())
+                    .isGreaterThanOrEqualTo(written);
+            assertThat(own.rejoin(folder, true)).as("a voter rejoins").isFalse();
+
+            admin.demote(NodeId.of(3), OptionalLong.empty(), true);
+            assertThat(own.rejoin(folder, true)).isTrue();
+
+            assertThat(config.dataDirectory().resolve("set-aside-1/consensus")).isDirectory();
+            nodes.start(3);
+            nodes.awaitApplied(3, client.put("default", KEY, KEY).join());
+        }
+    }
+}
