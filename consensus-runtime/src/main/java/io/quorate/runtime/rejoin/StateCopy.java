@@ -54,14 +54,14 @@ public final class StateCopy implements AutoCloseable {
     public record Wish(String history, long positionMin, long position) {}
 
     /** A peer that was asked whether it is up, and who leads. */
-    private record Candidate(Member member, CompletableFuture<Bytes> standing) {}
+    private record AskedPeer(Member member, CompletableFuture<Bytes> standing) {}
 
     private final NodeId self;
     private final Wish wish;
     private final Transport transport;
     private final Lanes lanes;
     private final PeerCalls calls;
-    private final List<Candidate> candidates = new ArrayList<>();
+    private final List<AskedPeer> asked = new ArrayList<>();
 
     /** The running download, which only the loop lane touches until that is closed. */
     private final OpenParts download = new OpenParts();
@@ -97,8 +97,8 @@ public final class StateCopy implements AutoCloseable {
         calls.start();
         transport.start();
         members.forEach(this::add);
-        for (int next = 0; next < candidates.size(); next++) {
-            Candidate peer = candidates.get(next);
+        for (int next = 0; next < asked.size(); next++) {
+            AskedPeer peer = asked.get(next);
             try {
                 awaitStanding(peer).leader().ifPresent(this::add);
                 return Optional.of(fetchFrom(peer.member().id(), store));
@@ -116,21 +116,21 @@ public final class StateCopy implements AutoCloseable {
 
     private void add(Member member) {
         if (member.id().equals(self)
-                || candidates.stream().anyMatch(known -> known.member().id().equals(member.id()))) {
+                || asked.stream().anyMatch(known -> known.member().id().equals(member.id()))) {
             return;
         }
-        candidates.add(
-                new Candidate(
+        asked.add(
+                new AskedPeer(
                         member,
                         calls.call(
                                 member.id(),
                                 RejoinMessages.STANDING,
                                 Bytes.utf8(wish.history()),
                                 RejoinMessages.ANSWER_TIMEOUT)));
-        transport.updatePeers(candidates.stream().map(Candidate::member).toList());
+        transport.updatePeers(asked.stream().map(AskedPeer::member).toList());
     }
 
-    private Standing awaitStanding(Candidate peer) {
+    private Standing awaitStanding(AskedPeer peer) {
         NodeId id = peer.member().id();
         lanes.loop(() -> failIfDown(peer));
         try {
@@ -146,7 +146,7 @@ public final class StateCopy implements AutoCloseable {
         }
     }
 
-    private void failIfDown(Candidate peer) {
+    private void failIfDown(AskedPeer peer) {
         Member member = peer.member();
         linkTo(member.id())
                 .filter(link -> !link.connected())
