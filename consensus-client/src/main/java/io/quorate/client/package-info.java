@@ -6,8 +6,8 @@
  * RemoteGroup} for each group.
  *
  * <p>Inside, {@code OpenCalls} limits the calls, each of which is a {@code RemoteCall}, and {@code
- * RemoteSubscription} hands a feed to its subscriber. The package {@code group} has the logic, and
- * {@code grpc} the threads and the network.
+ * RemoteSubscription} hands a feed to its subscriber. The package {@code group} has the logic,
+ * {@code grpc} the threads and the network, and {@code channel} what the key-value client shares.
  */
 @NullMarked
 package io.quorate.client;
