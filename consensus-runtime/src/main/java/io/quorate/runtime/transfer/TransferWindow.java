@@ -29,6 +29,7 @@ final class TransferWindow {
 
     private record Request(long offset, long nanos) {}
 
+    /** The bytes from {@code from} up to {@code to}, which could arrive from this time on. */
     private record Round(long from, long to, long startNanos) {}
 
     private final IdleRoundTrip roundTrip;
@@ -42,6 +43,8 @@ final class TransferWindow {
     private int requestBytes = REQUEST_BYTES_MIN;
     private double growth = GROWTH_MAX;
     private Round round = new Round(0, 0, 0);
+
+    /** When bytes last arrived, or were requested with none open. */
     private long arrivalNanos;
 
     /** The fastest answer of the present round. */
@@ -96,12 +99,13 @@ final class TransferWindow {
             fastestNanos = Math.min(fastestNanos, nowNanos - nanos);
         }
         if (round.to <= received && !roundTrip.isMeasuring() && roundTrip.nanos() > 0) {
-            long dueInNanos = Math.min(0, sentNanos + roundTrip.nanos() - nowNanos);
+            // The round begins when its first bytes were due, unless the link was still busy then.
+            long lateNanos = Math.max(0, nowNanos - sentNanos - roundTrip.nanos());
             round =
                     new Round(
                             received,
                             requested,
-                            nowNanos + Math.max(dueInNanos, arrivalNanos - nowNanos));
+                            nowNanos - Math.min(lateNanos, nowNanos - arrivalNanos));
         }
         if (received < round.to && round.to <= end) {
             resize((round.to - round.from) / (double) Math.max(1, nowNanos - round.startNanos));
@@ -116,11 +120,10 @@ final class TransferWindow {
         long queueNanos = Math.max(QUEUE_NANOS_MIN, roundTrip.nanos() / 4);
         long nanos = roundTrip.nanos() + queueNanos;
         double factor = bytesPerNano * nanos / bytes;
-        // If even the fastest answer has waited too long, others share the link and its rate.
-        factor =
-                fastestNanos > nanos && fastestNanos < Long.MAX_VALUE
-                        ? Math.min(factor, (double) nanos / fastestNanos)
-                        : factor;
+        if (fastestNanos > nanos && fastestNanos < Long.MAX_VALUE) {
+            // Even the fastest answer has waited too long, so others share the link and its rate.
+            factor = Math.min(factor, (double) nanos / fastestNanos);
+        }
         fastestNanos = Long.MAX_VALUE;
         bytes = (long) (bytes * Math.max(1 / GROWTH_MIN, Math.min(growth, factor)));
         bytes = Math.max(bytes, Math.max(BYTES_MIN, roundTrip.windowBytesMin()));
