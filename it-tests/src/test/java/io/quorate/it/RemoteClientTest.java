@@ -22,6 +22,7 @@ import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
+import io.quorate.api.SubmitLimits;
 import io.quorate.api.support.OpenParts;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteClientBuilder;
@@ -142,6 +143,29 @@ class RemoteClientTest {
         assertThat(errorOf(group.submit("", "a"))).isInstanceOf(ConsensusError.Invalid.class);
         assertThat(errorOf(group.query(NamedQuery.of("other", Codec.LONG), null)).message())
                 .contains("[count]");
+    }
+
+    @Test
+    void refusalOfAKeyIsFinalAlsoAfterAnUnknownAttempt() {
+        parts.add(
+                Replica.builder(NodeId.of(1), members(1), folder, new RemoteCounter(0))
+                        .engine("raft")
+                        .transport("thrift")
+                        .limits(SubmitLimits.DEFAULT.withKeys(Duration.ofHours(1), 4))
+                        .clientPort(port(1))
+                        .start());
+        RemoteGroup<String, Long> group = connect(builder());
+        List.of("a", "b", "c").forEach(key -> join(group.submit(key, "first")));
+
+        // The commands behind a refused one are out of order at first.
+        group.submit("junk");
+        CompletionStage<Long> reused = group.submit("a", "second");
+        CompletionStage<Long> excess = group.submit("d", "first");
+        CompletionStage<Long> behind = group.submit("a");
+
+        assertThat(errorOf(reused)).isInstanceOf(ConsensusError.Invalid.class);
+        assertThat(errorOf(excess)).isInstanceOf(ConsensusError.Overloaded.class);
+        assertThat(join(behind)).isEqualTo(4);
     }
 
     @Test

@@ -102,7 +102,7 @@ public final class GroupMessages {
 
     private static ConsensusError errorOf(CallerFailure.Code code, Failure message) {
         return switch (code) {
-            case OVERLOADED ->
+            case OVERLOADED, TOO_MANY_KEYS ->
                     new ConsensusError.Overloaded(message.getSubject(), message.getLimit());
             case TOO_LARGE ->
                     new ConsensusError.TooLarge(

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Bounds what the connections of a client port hold: requests that arrive or run, and replies that
  * are not yet read. Above the limit, a connection with more than its equal part is refused further
- * calls. Above twice the limit, the one that holds the most is closed. Thread-safe.
+ * calls. Above twice the limit, the one that holds the most is closed. Its requests go on, so at
+ * three times the limit all calls are refused. Thread-safe.
  */
 final class PortMemory extends ServerTransportFilter {
 
@@ -30,7 +31,7 @@ final class PortMemory extends ServerTransportFilter {
     private static final class Account {
         final Attributes connection;
         long bytes;
-        boolean isEvicted;
+        boolean hasLeft;
 
         Account(Attributes connection) {
             this.connection = connection;
@@ -44,8 +45,8 @@ final class PortMemory extends ServerTransportFilter {
     private final Set<Account> open = new HashSet<>();
     private long bytes;
 
-    /** The part of {@link #bytes} that is about to be released. */
-    private long evictedBytes;
+    /** The part of {@link #bytes} that belongs to the {@link #open} connections. */
+    private long openBytes;
 
     /**
      * @param evict closes a connection soon. It is called with this lock, on any thread
@@ -64,8 +65,16 @@ final class PortMemory extends ServerTransportFilter {
 
     @Override
     public synchronized void transportTerminated(@Nullable Attributes connection) {
-        if (connection != null) {
-            open.remove(connection.get(ACCOUNT));
+        Account account = connection == null ? null : connection.get(ACCOUNT);
+        if (account != null) {
+            leave(account);
+        }
+    }
+
+    private void leave(Account account) {
+        if (open.remove(account)) {
+            account.hasLeft = true;
+            openBytes -= account.bytes;
         }
     }
 
@@ -83,16 +92,14 @@ final class PortMemory extends ServerTransportFilter {
     private void change(Account account, long added) {
         account.bytes += added;
         bytes += added;
-        evictedBytes += account.isEvicted ? added : 0;
-        if (added > 0 && bytes - evictedBytes > 2 * bytesMax) {
+        openBytes += account.hasLeft ? 0 : added;
+        if (added > 0 && openBytes > 2 * bytesMax) {
             open.stream().max(Comparator.comparingLong(each -> each.bytes)).ifPresent(this::evict);
         }
     }
 
     private void evict(Account largest) {
-        open.remove(largest);
-        largest.isEvicted = true;
-        evictedBytes += largest.bytes;
+        leave(largest);
         evict.accept(largest.connection);
     }
 
@@ -120,7 +127,8 @@ final class PortMemory extends ServerTransportFilter {
         boolean tryAdd(long added) {
             synchronized (PortMemory.this) {
                 boolean fits =
-                        !account.isEvicted
+                        !account.hasLeft
+                                && bytes + added <= 3 * bytesMax
                                 && (bytes + added <= bytesMax
                                         || (account.bytes + added) * open.size() <= bytesMax);
                 if (fits) {

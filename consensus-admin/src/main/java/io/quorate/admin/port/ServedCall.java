@@ -198,10 +198,10 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
     private static Status statusOf(CallerFailure.Code code) {
         return switch (code) {
             case UNAVAILABLE, TIMEOUT -> Status.UNAVAILABLE;
-            case OVERLOADED -> Status.RESOURCE_EXHAUSTED;
+            case OVERLOADED, TOO_MANY_KEYS -> Status.RESOURCE_EXHAUSTED;
             case OUT_OF_ORDER -> Status.ABORTED;
             case VERSION_LACKING, SESSION_EXPIRED -> Status.FAILED_PRECONDITION;
-            case INVALID, TOO_LARGE -> Status.INVALID_ARGUMENT;
+            case INVALID, TOO_LARGE, KEY_REUSED -> Status.INVALID_ARGUMENT;
             case UNAUTHENTICATED -> Status.UNAUTHENTICATED;
             case PERMISSION_DENIED -> Status.PERMISSION_DENIED;
             case PLACE_GONE -> Status.OUT_OF_RANGE;

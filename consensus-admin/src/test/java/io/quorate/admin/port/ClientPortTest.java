@@ -21,6 +21,7 @@ import io.quorate.api.AdminPortProvider;
 import io.quorate.api.Bytes;
 import io.quorate.api.CommandCheck;
 import io.quorate.api.Decision;
+import io.quorate.api.EngineLimits;
 import io.quorate.api.HostPort;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
@@ -407,6 +408,53 @@ class ClientPortTest {
                                     .toStringUtf8())
                     .isEqualTo(Long.toString(answer.getId()));
         }
+    }
+
+    @Test
+    void burstOfLargeResultsIsStopped() throws InterruptedException {
+        GroupCaller caller = start(Map.of());
+        String session = caller.open();
+        for (int sequence = 1; sequence <= 8; sequence++) {
+            caller.submit(command("pad 4000000", session, sequence).setAcknowledged(sequence - 1));
+        }
+        Batches stream = new Batches(connect());
+        stream.call.request(Integer.MAX_VALUE);
+
+        stream.send(60, "Submit", id -> command("pad 4000000", session, 8 + id).build());
+        for (int i = 0; i < 60; i++) {
+            stream.answers.take();
+        }
+
+        assertThat(caller.sum()).isLessThan(8 + 60);
+    }
+
+    @Test
+    void callersLeaveReadsToTheReplica() throws InterruptedException {
+        EngineLimits usual = EngineLimits.DEFAULT;
+        GroupCaller caller =
+                start(
+                        builder(tally, Map.of())
+                                .limits(
+                                        new EngineLimits(
+                                                usual.commandBytesMax(),
+                                                usual.pendingProposalsMax(),
+                                                usual.pendingBytesMax(),
+                                                4,
+                                                usual.proposalTimeout())));
+        String applied = caller.submit(command("1")).getPosition();
+        String ahead = applied.substring(0, applied.indexOf('-') + 1) + 20;
+        Batches stream = new Batches(caller);
+        stream.call.request(Integer.MAX_VALUE);
+
+        stream.send(5, "Query", id -> named("sum").setAtLeast(ahead).build());
+
+        assertRefused(stream.answers.take().getFailure(), "OVERLOADED", "clients' queries");
+        CompletableFuture<?> own =
+                replica.readAt(Position.parse(ahead), () -> true).toCompletableFuture();
+        while (!own.isDone()) {
+            caller.result(command("1"));
+        }
+        assertThat(own).isCompleted();
     }
 
     @Test

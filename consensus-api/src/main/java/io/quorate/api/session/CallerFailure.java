@@ -31,6 +31,10 @@ public final class CallerFailure extends RuntimeException {
         PERMISSION_DENIED,
         INTERNAL,
         SESSION_EXPIRED,
+        /** A session has recorded this refusal, so no attempt with that sequence has an effect. */
+        KEY_REUSED,
+        /** As final as {@link #KEY_REUSED}. */
+        TOO_MANY_KEYS,
         PLACE_GONE
     }
 

@@ -320,17 +320,17 @@ public final class SessionTable {
     }
 
     /**
-     * Of the remote callers' sessions whose outcomes take at least the average, the ID of the one
-     * that expires first; 0 if callers have no session. Internal.
+     * The ID of the remote callers' session whose outcomes take the most; 0 if callers have no
+     * session. Internal.
      *
      * @hidden
      */
-    public long heavyCallerSession() {
+    public long largestCallerSession() {
         return byDeadline.stream()
-                .filter(each -> each.id < 0 && each.callerBytes * callerSessions >= callerBytes)
-                .mapToLong(Session::id)
-                .findFirst()
-                .orElse(0);
+                .filter(each -> each.id < 0)
+                .max(Comparator.comparingLong(each -> each.callerBytes))
+                .map(Session::id)
+                .orElse(0L);
     }
 
     private static void check(boolean holds, String template, long a, long b) {

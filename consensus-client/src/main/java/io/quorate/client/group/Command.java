@@ -60,6 +60,11 @@ final class Command {
         mayHaveRun |= isOutcomeUnknown;
     }
 
+    /** The session has recorded a refusal, which holds for all attempts. */
+    void onRefusalRecorded() {
+        mayHaveRun = false;
+    }
+
     /** Stops waiting for the attempt in flight, if there is one. */
     void endAttempt(RuntimeException why) {
         if (attempt != null) {

@@ -162,6 +162,10 @@ final class Pipeline {
                             .asException());
             return null;
         }
+        if (is(failure, CallerFailure.Code.KEY_REUSED)
+                || is(failure, CallerFailure.Code.TOO_MANY_KEYS)) {
+            command.onRefusalRecorded();
+        }
         // A retry can still learn the outcome that an overload would leave unknown.
         if (failure.isRetryable()
                 || (is(failure, CallerFailure.Code.OVERLOADED) && command.mayHaveRun())) {

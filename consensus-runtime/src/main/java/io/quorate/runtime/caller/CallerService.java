@@ -178,13 +178,24 @@ public final class CallerService {
     /** Runs a declared query with the freshness of {@code mode}. */
     public CompletionStage<Positioned<EncodedResult>> query(
             String name, Bytes argument, ReadMode mode) {
-        return answer(() -> bind(name, argument).thenCompose(query -> reads.read(mode, query)));
+        return query(name, argument, query -> reads.read(mode, query));
     }
 
     /** Runs a declared query once this replica has applied a position. */
     public CompletionStage<Positioned<EncodedResult>> queryAt(
             String name, Bytes argument, Position at) {
-        return answer(() -> bind(name, argument).thenCompose(query -> reads.readAt(at, query)));
+        return query(name, argument, query -> reads.readAt(at, query));
+    }
+
+    private <T> CompletionStage<T> query(
+            String name,
+            Bytes argument,
+            Function<Supplier<EncodedResult>, CompletionStage<T>> read) {
+        return answer(
+                () ->
+                        bind(name, argument)
+                                .thenCompose(
+                                        query -> sessions.callers().read(() -> read.apply(query))));
     }
 
     private CompletionStage<Supplier<EncodedResult>> bind(String name, Bytes argument) {

@@ -18,6 +18,12 @@ final class CallerIds {
 
     private static final int KEY_BYTES = 21;
 
+    /** How many values {@link #ownerOf} has. */
+    static final int OWNERS = 1 << 12;
+
+    /** The bits of an ID that differ between the sessions of one user. */
+    private static final int OWN_BITS = 50;
+
     private CallerIds() {}
 
     /** Whether an ID is a {@link #tag} or a {@link #session}: its first bits are 1 and 0. */
@@ -25,9 +31,17 @@ final class CallerIds {
         return id >>> 62 == 2;
     }
 
+    /** A hash of the user of a {@link #tag} or a {@link #session}. Two users rarely share it. */
+    static int ownerOf(long id) {
+        return (int) (id >>> OWN_BITS) % OWNERS;
+    }
+
     /** What stands for a session until it is open. */
     static long tag(String user, long nonce) {
-        return idOf(hash(Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(nonce).array()), user));
+        int owner = ownerOf(ByteBuffer.wrap(hash(Bytes.EMPTY, user)).getLong());
+        return idOf(
+                owner,
+                hash(Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(nonce).array()), user));
     }
 
     /**
@@ -36,7 +50,7 @@ final class CallerIds {
      */
     static long session(long tag, long position) {
         ByteBuffer both = ByteBuffer.allocate(2 * Long.BYTES).putLong(tag).putLong(position);
-        return idOf(hash(Bytes.wrap(both.array()), ""));
+        return idOf(ownerOf(tag), hash(Bytes.wrap(both.array()), ""));
     }
 
     static Bytes key(String user, String key) {
@@ -49,8 +63,10 @@ final class CallerIds {
         return !name.isEmpty() && name.get(0) == KEY_MARK;
     }
 
-    private static long idOf(byte[] hash) {
-        return Long.MIN_VALUE | (ByteBuffer.wrap(hash).getLong() >>> 2);
+    private static long idOf(int owner, byte[] hash) {
+        return Long.MIN_VALUE
+                | ((long) owner << OWN_BITS)
+                | (ByteBuffer.wrap(hash).getLong() >>> (Long.SIZE - OWN_BITS));
     }
 
     private static byte[] hash(Bytes value, String user) {

@@ -2,6 +2,7 @@ package io.quorate.runtime.session;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineLimits;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadResult;
@@ -42,6 +43,8 @@ public final class CallerRelay {
     private final CallerSupport support;
     private final CallerAttempts attempts;
     private final AdmissionQueue<Applied> queue;
+    private final CallerShare queries;
+    private final CallerShare sessionless;
     private final SessionTickets tickets = new SessionTickets();
     private final AtomicBoolean isClosingExcess = new AtomicBoolean();
     private volatile boolean knowsHistory;
@@ -53,7 +56,8 @@ public final class CallerRelay {
             Versioning versioning,
             CallerSupport support,
             CallerAttempts attempts,
-            AdmissionQueue<Applied> queue) {
+            AdmissionQueue<Applied> queue,
+            EngineLimits limits) {
         this.replica = replica;
         this.table = table;
         this.route = route;
@@ -61,10 +65,22 @@ public final class CallerRelay {
         this.support = support;
         this.attempts = attempts;
         this.queue = queue;
+        this.queries =
+                new CallerShare("clients' queries", limits.pendingReadsMax(), Long.MAX_VALUE);
+        this.sessionless =
+                new CallerShare(
+                        "clients' commands without a session",
+                        limits.pendingProposalsMax(),
+                        limits.pendingBytesMax());
     }
 
     CallerAttempts attempts() {
         return attempts;
+    }
+
+    /** Starts a read, unless callers have their share of those that may wait. */
+    public <T> CompletionStage<T> read(Supplier<CompletionStage<T>> read) {
+        return queries.run(0, read);
     }
 
     /**
@@ -165,18 +181,26 @@ public final class CallerRelay {
     public CompletionStage<Positioned<Bytes>> submit(
             String user, CallerCommand call, int requiredVersion) {
         SessionCommand.Key key = keyOf(user, call);
+        int bytes = call.command().size();
         if (call.session().isEmpty()) {
-            return replica.submitWithPosition(new Submission(key, call.command(), requiredVersion));
+            // Waiting for a version in the replica's queue would hold up its own commands.
+            Supplier<CompletionStage<Positioned<Bytes>>> relay =
+                    () ->
+                            replica.submitWithPosition(
+                                    new Submission(key, call.command(), requiredVersion));
+            return sessionless.run(bytes, () -> versioning.whenAllowed(requiredVersion, relay));
         }
         long session = tickets.sessionOf(user, call.session());
-        limitKeptResults();
-        int bytes = call.command().size();
         Function<Route.View, Bytes> encoder =
                 view ->
                         ContextCommand.Requiring.wrap(
                                 requiredVersion, encode(session, key, call, view));
         Supplier<CompletionStage<Applied>> send =
-                () -> attempts.send(session, call.sequence(), bytes, encoder);
+                () -> {
+                    limitKeptResults();
+                    return attempts.send(session, call.sequence(), bytes, encoder)
+                            .whenComplete((applied, failure) -> closeExcess());
+                };
         return admit(false, bytes, () -> versioning.whenAllowed(requiredVersion, send))
                 .thenCompose(applied -> positioned(resultOf(applied.outcome(), key), applied));
     }
@@ -205,11 +229,22 @@ public final class CallerRelay {
     }
 
     /** Callers that never acknowledge would otherwise fill the heap of every replica. */
-    private void limitKeptResults() {
+    private void closeExcess() {
         long excess = table.excessSession();
         if (excess != 0 && support.isReady() && isClosingExcess.compareAndSet(false, true)) {
-            sendClose(excess).whenComplete((closed, failure) -> isClosingExcess.set(false));
+            sendClose(excess)
+                    .whenComplete(
+                            (closed, failure) -> {
+                                isClosingExcess.set(false);
+                                if (failure == null) {
+                                    closeExcess();
+                                }
+                            });
         }
+    }
+
+    private void limitKeptResults() {
+        closeExcess();
         if (table.isFull()) {
             throw new ConsensusError.Overloaded(
                             "the size of the results that clients have not acknowledged",
@@ -237,7 +272,14 @@ public final class CallerRelay {
                     CallerFailure.Code.UNAVAILABLE,
                     "the sequence was already acknowledged, or used for another command");
         }
-        throw key.asSent(0, route.keysMax()).errorOf(kind).asException();
+        ConsensusError error = key.asSent(0, route.keysMax()).errorOf(kind);
+        throw new CallerFailure(
+                kind == Outcome.Kind.KEY_REUSED
+                        ? CallerFailure.Code.KEY_REUSED
+                        : CallerFailure.Code.TOO_MANY_KEYS,
+                error.message(),
+                error,
+                false);
     }
 
     private CompletionStage<Positioned<Bytes>> positioned(Bytes result, Applied applied) {

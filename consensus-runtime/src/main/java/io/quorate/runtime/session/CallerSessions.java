@@ -49,9 +49,39 @@ final class CallerSessions {
     Bytes open(SessionCommand.OpenForCaller open, long position) {
         listener.onInUse(position);
         long id = CallerIds.session(open.tag(), position);
-        boolean isOpened = !sessions.contains(id) && sessions.open(id, open.timeoutMillis(), rows);
+        boolean isOpened =
+                !sessions.contains(id)
+                        && (sessions.open(id, open.timeoutMillis(), rows)
+                                || (makeRoomFor(id)
+                                        && sessions.open(id, open.timeoutMillis(), rows)));
         Outcome.Kind kind = isOpened ? Outcome.Kind.OPENED : Outcome.Kind.TOO_MANY_SESSIONS;
         return onOutcome(open.tag(), 0, position, Outcome.of(kind).encode());
+    }
+
+    /**
+     * Ends the session that expires first, of the user who has the most, unless the user of this ID
+     * would then have more.
+     */
+    private boolean makeRoomFor(long id) {
+        long[] ids =
+                sessions.sessions().stream()
+                        .mapToLong(SessionTable.Session::id)
+                        .filter(CallerIds::isSession)
+                        .toArray();
+        int[] counts = new int[CallerIds.OWNERS];
+        for (long each : ids) {
+            counts[CallerIds.ownerOf(each)]++;
+        }
+        long chosen = id;
+        int most = counts[CallerIds.ownerOf(id)] + 1;
+        for (long each : ids) {
+            if (counts[CallerIds.ownerOf(each)] > most) {
+                most = counts[CallerIds.ownerOf(each)];
+                chosen = each;
+            }
+        }
+        sessions.end(chosen, rows);
+        return chosen != id;
     }
 
     Bytes close(long session, long position) {
@@ -72,7 +102,7 @@ final class CallerSessions {
     }
 
     void onLoaded() {
-        if (sessions.heavyCallerSession() != 0) {
+        if (sessions.largestCallerSession() != 0) {
             listener.onInUse(0);
         }
         measure();
@@ -85,7 +115,7 @@ final class CallerSessions {
             if (kept <= KEPT_BYTES_MAX) {
                 excessSession = 0;
             } else if (!sessions.contains(excessSession)) {
-                excessSession = sessions.heavyCallerSession();
+                excessSession = sessions.largestCallerSession();
             }
         }
     }

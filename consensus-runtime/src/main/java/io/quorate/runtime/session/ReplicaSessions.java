@@ -471,7 +471,8 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                 (applied, failed) ->
                                         failed == null
                                                 && applied.outcome().kind()
-                                                        != Outcome.Kind.OUT_OF_ORDER));
+                                                        != Outcome.Kind.OUT_OF_ORDER),
+                        context.limits());
         callers = relay;
         return relay;
     }

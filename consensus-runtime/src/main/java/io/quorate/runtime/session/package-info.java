@@ -20,7 +20,8 @@
  *   <li>Remote callers: {@link CallerRelay} turns each {@link CallerCommand} into one of the {@code
  *       CallerAttempts}, once {@code CallerSupport} allows it. {@code CallerSessions} applies their
  *       sessions, which {@code CallerIds} and {@code SessionTickets} tie to a user. {@link
- *       ClientAddresses} tells where they can call.
+ *       ClientAddresses} tells where they can call, and {@code CallerShare} leaves room for the
+ *       application.
  *   <li>Reading stored data without the state machine: {@link SubmittedCommands}, {@link
  *       SnapshotTime}.
  * </ul>
