@@ -138,12 +138,20 @@ final class GroupTransport implements Transport {
         }
     }
 
+    private boolean maySendTo(NodeId peer) {
+        try {
+            return admission.maySendTo(peer);
+        } catch (ConsensusException removedOrLogFailed) {
+            return false;
+        }
+    }
+
     @Override
     public boolean send(Channel channel, Envelope inner) {
         if (inner.group() == ReservedGroups.SUBMIT) {
             owner.onSubmit();
         }
-        if (isClosed || !(admission.maySendTo(inner.to()) || isCallOfStranger(inner))) {
+        if (isClosed || !(maySendTo(inner.to()) || isCallOfStranger(inner))) {
             return false;
         }
         GroupFrame frame =

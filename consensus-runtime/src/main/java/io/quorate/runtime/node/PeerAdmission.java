@@ -52,7 +52,10 @@ final class PeerAdmission {
     private volatile boolean hasMet;
     private volatile long joinedAt;
 
-    /** The tick from which the replica may adopt the later life that it has heard of. */
+    /** The latest life that the replica has heard of before it has met a peer, or else its own. */
+    private volatile Lineage latest;
+
+    /** The tick from which the replica adopts a later life, even if it hears no more of it. */
     private volatile long adoptionTick = NEVER;
 
     private volatile boolean hasWarned;
@@ -65,6 +68,7 @@ final class PeerAdmission {
         this.founding = replica.founding();
         this.isRestored = GroupRestore.isRestored(replica);
         this.lineage = replica.lineage();
+        this.latest = lineage;
         this.hasMet = replica.hasMet();
         this.joinedAt = replica.joinedAt();
     }
@@ -82,7 +86,8 @@ final class PeerAdmission {
     }
 
     boolean maySendTo(NodeId peer) {
-        return peers.knowsThisBoot(peer) && (hasMet || (adoptionTick == NEVER && isEstablished()));
+        return peers.knowsThisBoot(peer)
+                && (hasMet || (adoptionTick == NEVER ? isEstablished() : meet(latest)));
     }
 
     private boolean isEstablished() {
@@ -151,22 +156,22 @@ final class PeerAdmission {
     private synchronized boolean meet(Lineage theirs) {
         if (!hasMet
                 && theirs.founders() == lineage.founders()
-                && mayEnter(theirs.life())
+                && mayEnter(theirs)
                 && isEstablished()) {
-            store(replica -> replica.havingMet(theirs));
-            lineage = theirs;
+            store(replica -> replica.havingMet(latest));
+            lineage = latest;
             hasMet = true;
         }
         return hasMet;
     }
 
     /** A replica that has heard of a later life keeps out of its own, which is over. */
-    private boolean mayEnter(int life) {
-        if (life <= lineage.life()) {
-            return life == lineage.life() && adoptionTick == NEVER;
+    private boolean mayEnter(Lineage theirs) {
+        if (theirs.life() > latest.life()) {
+            latest = theirs;
+            adoptionTick = Math.min(adoptionTick, peers.ticks() + ADOPTION_TICKS);
         }
-        adoptionTick = Math.min(adoptionTick, peers.ticks() + ADOPTION_TICKS);
-        return peers.ticks() >= adoptionTick;
+        return adoptionTick == NEVER ? theirs.equals(lineage) : peers.ticks() >= adoptionTick;
     }
 
     private boolean refuse(NodeId from, Lineage theirs) {

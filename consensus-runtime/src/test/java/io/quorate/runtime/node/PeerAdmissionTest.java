@@ -56,6 +56,21 @@ class PeerAdmissionTest {
     }
 
     @Test
+    void aFounderAdoptsTheLatestLifeAlthoughItHearsNoMoreOfIt() {
+        PeerAdmission replica = addAgain();
+        assertThat(admits(replica, 3)).isFalse();
+        assertThat(admits(replica, 2)).isFalse();
+
+        for (int tick = 0; tick < PeerAdmission.ADOPTION_TICKS; tick++) {
+            peers.onTick();
+        }
+
+        assertThat(replica.maySendTo(PEER)).isTrue();
+        assertThat(catalog.get(GROUP).lineage()).isEqualTo(new Lineage(HASH, 3));
+        assertThat(admits(replica, 1)).isFalse();
+    }
+
+    @Test
     void aFounderThatHasMissedLivesKeepsOutOfItsOwnAndThenAdoptsTheLaterOne() {
         PeerAdmission replica = addAgain();
         assertThat(replica.maySendTo(PEER)).isTrue();
