@@ -40,7 +40,9 @@ public record ReplacementStatus(
         NO_QUORUM,
         /** Every other node has answered that it does not store the group. */
         UNKNOWN_GROUP,
-        /** Neither the lost node nor this one is a member of the group. */
+        /**
+         * The lost node is not a member. This one is none either, or has begun to replace another.
+         */
         NOT_A_MEMBER,
         /** The node that was named as lost is running. */
         NODE_ALIVE,

@@ -58,6 +58,9 @@ public final class ReplicaNode implements AutoCloseable {
     private final Optional<AdminPortProvider.Port> adminPort;
     private final Map<Integer, Open> open = new ConcurrentHashMap<>();
 
+    /** The last opening of each group that {@link #replace} has begun. */
+    private final Map<Integer, CompletableFuture<?>> openings = new ConcurrentHashMap<>();
+
     /**
      * The members of the last group that was added. Many groups have the same members, so this
      * avoids checking their addresses again.
@@ -285,8 +288,8 @@ public final class ReplicaNode implements AutoCloseable {
      *
      * <p>A group that fails holds up no other, and is named in the result. After that, an interrupt
      * or a crash, call this again with the same groups: what is done already changes nothing. The
-     * replicas stay open, also those of groups that have failed; see {@link #replica}. The three
-     * functions run on the calling thread.
+     * replicas stay open, also those of groups that have failed; see {@link #replica}. One that is
+     * still being restored or repaired opens later. The three functions run on the calling thread.
      *
      * @param groups the groups of which the lost node was a member
      * @param stateMachines returns the state machine of a group that is about to be opened, which
@@ -294,7 +297,8 @@ public final class ReplicaNode implements AutoCloseable {
      *     group that is open
      * @param settings returns this node's own settings for a group's first engine, which are stored
      *     with a new replica. The peers supply all settings of the group but its {@code priority}
-     * @param timeout how long each group may take from its turn on, with the transfer of its state
+     * @param timeout how long a group may take from its turn on. It begins anew whenever another
+     *     group is done, and must suffice to transfer four states at once
      * @param progress receives the status after each change
      * @throws ConsensusException with {@link ConsensusError.Invalid} if {@code lost} is this node,
      *     or another call is running; with another error if this node has stopped
@@ -310,7 +314,7 @@ public final class ReplicaNode implements AutoCloseable {
                 new ReplicaRuntime.ReplacementPlan(
                         lost,
                         Set.copyOf(groups),
-                        group -> open(group, stateMachines.apply(group)),
+                        group -> beginOpen(group, stateMachines),
                         settings,
                         timeout);
         if (!isReplacing.compareAndSet(false, true)) {
@@ -331,6 +335,21 @@ public final class ReplicaNode implements AutoCloseable {
         } finally {
             isReplacing.set(false);
         }
+    }
+
+    /** A restore or a repair may take any time, and so outlast the call of {@link #replace}. */
+    private CompletableFuture<?> beginOpen(
+            int group, IntFunction<? extends StateMachine> stateMachines) {
+        CompletableFuture<?> opening = openings.get(group);
+        if (opening == null || (opening.isDone() && !open.containsKey(group))) {
+            StateMachine stateMachine = stateMachines.apply(group);
+            opening =
+                    CompletableFuture.runAsync(
+                            () -> open(group, stateMachine),
+                            task -> new Thread(task, "node-" + self + "-open").start());
+            openings.put(group, opening);
+        }
+        return opening;
     }
 
     private Replica opened(

@@ -16,7 +16,6 @@ import java.util.concurrent.Flow;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -299,13 +298,13 @@ public interface ReplicaRuntime {
     /**
      * The arguments of {@link ReplicaNode#replace}. Internal.
      *
-     * @param open opens a stored group, and may block
+     * @param open begins to open a stored group
      * @hidden
      */
     record ReplacementPlan(
             NodeId lost,
             Set<Integer> groups,
-            IntConsumer open,
+            IntFunction<CompletableFuture<?>> open,
             IntFunction<Map<String, String>> settings,
             Duration timeout) {}
 
@@ -316,7 +315,7 @@ public interface ReplicaRuntime {
      */
     interface Replacement extends AutoCloseable {
 
-        /** Takes the steps that are due. It blocks for the disk, and to open groups. */
+        /** Takes the steps that are due. It blocks for the disk. */
         ReplacementStatus poll();
 
         @Override

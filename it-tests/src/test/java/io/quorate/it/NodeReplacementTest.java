@@ -12,15 +12,21 @@ import io.quorate.api.NodeId;
 import io.quorate.api.NodeLimits;
 import io.quorate.api.ReplacementStatus;
 import io.quorate.api.ReplacementStatus.Reason;
+import io.quorate.api.ReplacementStatus.Step;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -183,6 +189,132 @@ class NodeReplacementTest {
         assertThat(members(4, 0).members()).isEqualTo(cluster.members(1, 2, 4));
         assertThatThrownBy(() -> join(cluster.replica(1, 0).admin().transferLeadership(NEW)))
                 .hasMessageContaining("priority 0");
+    }
+
+    /** Ends the replacement of node 3 in group 0 by an exception, at a step. */
+    private void replaceUntil(Step last) {
+        assertThatThrownBy(
+                        () ->
+                                replace(
+                                        Set.of(0),
+                                        status -> {
+                                            if (status.running().containsValue(last)) {
+                                                throw new CancellationException();
+                                            }
+                                        }))
+                .isInstanceOf(CancellationException.class);
+    }
+
+    private Map<Integer, Reason> failuresOfReplacing(int lost) {
+        return reasons(
+                cluster.node(4)
+                        .replace(
+                                NodeId.of(lost),
+                                Set.of(0),
+                                group -> cluster.newJournal(4, group),
+                                ChronoUnit.FOREVER.getDuration(),
+                                status -> {}));
+    }
+
+    @Test
+    void anUnfinishedReplacementCountsForNoOtherNode() throws IOException {
+        create(5, "inmemory");
+        cluster.add(0, "raft", 1, 2, 3, 5);
+        join(cluster.submit(1, 0, "before"));
+        cluster.stop(3);
+        replaceUntil(Step.JOINING);
+        cluster.node(4).join(0, cluster.members(1, 2, 5), cluster.newJournal(4, 0), PATIENCE);
+
+        assertThat(failuresOfReplacing(9)).isEqualTo(Map.of(0, Reason.NOT_A_MEMBER));
+        assertThat(members(4, 0).learners()).containsExactly(NEW);
+
+        join(cluster.replica(4, 0).admin().remove(LOST));
+        join(cluster.replica(4, 0).admin().promote(NEW));
+        cluster.stop(5);
+
+        assertThat(failuresOfReplacing(5)).isEqualTo(Map.of(0, Reason.REFUSED));
+        assertThat(members(4, 0).members()).isEqualTo(cluster.members(1, 2, 4, 5));
+    }
+
+    @Test
+    void aReplicaThatDoesNotOpenHoldsUpNoOtherAndTimesOutAfterTheLastIsDone() throws IOException {
+        create(4, "inmemory");
+        cluster.add(0, "raft", 1, 2, 3);
+        cluster.add(1, "raft", 1, 2, 3);
+        join(cluster.submit(1, 0, "before"));
+        cluster.node(4).join(0, cluster.members(1, 2, 3), cluster.newJournal(4, 0), PATIENCE);
+        join(cluster.replica(4, 0).admin().snapshot());
+        cluster.replica(4, 0).close();
+        cluster.stop(3);
+        CompletableFuture<Void> mayLoad =
+                new CompletableFuture<Void>()
+                        .completeOnTimeout(null, PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        ReplicaGroup.Journal stuck =
+                new ReplicaGroup.Journal() {
+                    @Override
+                    protected void load(DataInputStream in) throws IOException {
+                        mayLoad.join();
+                        super.load(in);
+                    }
+                };
+        Duration timeout = Duration.ofSeconds(10);
+        AtomicLong noneDoneNanos = new AtomicLong();
+
+        ReplacementStatus result =
+                cluster.node(4)
+                        .replace(
+                                LOST,
+                                Set.of(0, 1),
+                                group -> group == 0 ? stuck : cluster.newJournal(4, group),
+                                timeout,
+                                status -> {
+                                    if (status.done() == 0) {
+                                        noneDoneNanos.set(System.nanoTime());
+                                    }
+                                });
+        Duration waited = Duration.ofNanos(System.nanoTime() - noneDoneNanos.get());
+        ReplacementStatus repeated =
+                cluster.node(4)
+                        .replace(
+                                LOST,
+                                Set.of(0),
+                                group -> {
+                                    throw new IllegalStateException("the first opening goes on");
+                                },
+                                PATIENCE,
+                                status ->
+                                        mayLoad.completeOnTimeout(
+                                                null, 100, TimeUnit.MILLISECONDS));
+
+        assertThat(reasons(result)).isEqualTo(Map.of(0, Reason.TIMEOUT));
+        assertThat(waited).isGreaterThanOrEqualTo(timeout);
+        assertThat(repeated.failed()).isEmpty();
+        assertThat(members(4, 0).members()).isEqualTo(cluster.members(1, 2, 4));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void aNodeThatOnlyTheLeaderReachesIsNotReplaced(String engine) throws IOException {
+        create(4, "inmemory");
+        for (int id = 1; id <= 3; id++) {
+            cluster.node(id)
+                    .add(
+                            0,
+                            cluster.members(1, 2, 3),
+                            cluster.newJournal(id, 0),
+                            engine,
+                            id == 3 ? Map.of("priority", "0") : Map.of());
+        }
+        join(cluster.submit(3, 0, "before"));
+        List<Member> listed = new ArrayList<>(cluster.members(1, 2, 4));
+        listed.add(Member.voter(LOST, "stale-" + cluster.members(3).get(0).address()));
+        cluster.stop(4);
+        cluster.startListing(4, listed);
+
+        assertThat(reasons(replace(Set.of(0), status -> {})))
+                .isEqualTo(Map.of(0, Reason.NODE_ALIVE));
+
+        assertThat(members(4, 0).voters()).contains(LOST).doesNotContain(NEW);
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.core.CatchUpWatch;
 import io.quorate.runtime.poll.Polls;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Puts this node in the place of a lost member of one group. It asks the leader for the members,
  * makes the one change that they call for, and asks again. Apart from the {@link InheritedRoles} it
- * keeps nothing, so it may begin anew at any point. For one thread, which may block.
+ * keeps nothing, so it may begin anew at any point. For one thread.
  *
  * <p>Invariant: the lost member leaves in the change in which this node, having caught up, takes
  * its role. It leaves earlier only if it has this node's address, which two members cannot share;
@@ -54,10 +55,12 @@ final class GroupTakeover {
     private final ReplicaRuntime.ReplacementPlan plan;
     private final InheritedRoles roles;
     private final LostNode lostNode;
+    private final LeaderContact contact;
     private final CatchUpWatch catchUp = new CatchUpWatch();
     private final long begunNanos;
 
     private Step step = Step.ASKING;
+    private CompletableFuture<?> opening = CompletableFuture.allOf();
     private CompletableFuture<?> request = CompletableFuture.allOf();
     private boolean isAsking;
     private long requestedNanos;
@@ -84,6 +87,7 @@ final class GroupTakeover {
         this.plan = plan;
         this.roles = roles;
         this.lostNode = lostNode;
+        this.contact = new LeaderContact(plan.lost(), parts.control()::nanoTime);
         this.begunNanos = parts.control().nanoTime();
     }
 
@@ -100,14 +104,16 @@ final class GroupTakeover {
         return confirmed == null && since(begunNanos) >= parts.timeoutNanos();
     }
 
-    /** Takes the next step if one is due, and returns whether the group is done. */
-    boolean advance() {
-        boolean isPending = !request.isDone();
-        if (!isPending) {
-            openIfStored();
-        }
+    /**
+     * Takes the next step if one is due, and returns whether the group is done.
+     *
+     * @param lastDoneNanos when another group was last done. Groups wait for each other's transfers
+     *     in no order, so the timeout begins anew then
+     */
+    boolean advance(long lastDoneNanos) {
+        boolean isDue = request.isDone() && openIfStored();
         Optional<HostedGroup> replica = replica();
-        if (isPending) {
+        if (!isDue) {
             limitRequest();
         } else if (!isAsking) {
             checkOutcome();
@@ -116,17 +122,27 @@ final class GroupTakeover {
             roles.remove(group);
             return true;
         }
-        if (since(begunNanos) >= plan.timeout().toNanos()) {
-            throw confirmed == null ? noQuorum() : timedOut(replica);
+        Duration waited = Duration.ofNanos(Math.min(since(begunNanos), since(lastDoneNanos)));
+        if (waited.compareTo(plan.timeout()) >= 0) {
+            throw confirmed == null && opening.isDone() ? noQuorum() : timedOut(replica);
         }
         return false;
     }
 
-    /** A stored replica is opened before anything is asked: the group may need it for a quorum. */
-    private void openIfStored() {
-        if (node.openGroup(group).isEmpty() && parts.catalog().contents().get(group) != null) {
-            plan.open().accept(group);
+    /**
+     * A stored replica is opened before anything is asked: the group may need it for a quorum.
+     * Returns whether there is nothing left to open.
+     */
+    private boolean openIfStored() {
+        if (!opening.isDone()) {
+            return false;
         }
+        opening.join();
+        if (node.openGroup(group).isPresent() || parts.catalog().contents().get(group) == null) {
+            return true;
+        }
+        opening = plan.open().apply(group);
+        return false;
     }
 
     /** The replica, if it is open. Throws its error if it has stopped. */
@@ -145,11 +161,17 @@ final class GroupTakeover {
         Membership members = answer.members();
         Optional<Member> lost = members.member(plan.lost());
         Optional<Member> own = members.member(self.id());
-        if (lost.isPresent() && !mayReplace(lost.get(), own)) {
+        Optional<InheritedRoles.Place> noted = roles.of(group, answer.lineage());
+        if (lost.isPresent() && !mayReplace(lost.get(), own, answer.lineage())) {
             return false;
         }
+        if (noted.filter(place -> !isOfLost(place)).isPresent()) {
+            throw notAMember();
+        }
         Member.Role role =
-                roles.of(group).or(() -> own.map(Member::role)).orElseThrow(this::notAMember);
+                noted.map(InheritedRoles.Place::role)
+                        .or(() -> own.map(Member::role))
+                        .orElseThrow(this::notAMember);
         if (lost.filter(this::hasOwnAddress).isPresent()) {
             change(answer, withoutLost(members.members()));
         } else if (own.isEmpty() || replica.isEmpty()) {
@@ -163,7 +185,9 @@ final class GroupTakeover {
                 ask();
             }
         } else if (lost.isPresent() || (role == Member.Role.VOTER && !own.get().isVoter())) {
-            change(answer, withRole(role, own.get(), members));
+            if (lost.isEmpty() || isSilentAtLeader(replica.get())) {
+                change(answer, withRole(role, own.get(), members));
+            }
         } else {
             return true;
         }
@@ -171,8 +195,9 @@ final class GroupTakeover {
     }
 
     /** Whether the lost node has had its time to answer, and its role is durably noted. */
-    private boolean mayReplace(Member lost, Optional<Member> own) {
-        if (own.filter(Member::isVoter).isPresent() && roles.of(group).isEmpty()) {
+    private boolean mayReplace(Member lost, Optional<Member> own, Lineage lineage) {
+        Optional<InheritedRoles.Place> noted = roles.of(group, lineage).filter(this::isOfLost);
+        if (own.filter(Member::isVoter).isPresent() && noted.isEmpty()) {
             throw new GivenUp(
                     Reason.REFUSED,
                     "this node is a voter beside node %s, and so cannot take its place; use another node"
@@ -184,8 +209,22 @@ final class GroupTakeover {
         if (!hasOwnAddress(lost) && !lostNode.hasCalled(lost)) {
             return false;
         }
-        roles.put(group, lost.role());
-        return roles.of(group).equals(Optional.of(lost.role()));
+        InheritedRoles.Place place = new InheritedRoles.Place(lineage, plan.lost(), lost.role());
+        roles.put(group, place);
+        return noted.equals(Optional.of(place));
+    }
+
+    private boolean isOfLost(InheritedRoles.Place place) {
+        return place.lost().equals(plan.lost());
+    }
+
+    private boolean isSilentAtLeader(HostedGroup replica) {
+        LeaderContact.Verdict verdict =
+                contact.poll(() -> replica.group().operations().view().toCompletableFuture());
+        if (verdict == LeaderContact.Verdict.HEARD) {
+            throw alive();
+        }
+        return verdict == LeaderContact.Verdict.SILENT;
     }
 
     private boolean hasOwnAddress(Member member) {
@@ -247,7 +286,7 @@ final class GroupTakeover {
     }
 
     private void limitRequest() {
-        if (since(requestedNanos) >= REQUEST_TIMEOUTS * parts.timeoutNanos()) {
+        if (!request.isDone() && since(requestedNanos) >= REQUEST_TIMEOUTS * parts.timeoutNanos()) {
             if (isAsking) {
                 throw noQuorum();
             }
@@ -346,6 +385,10 @@ final class GroupTakeover {
                 "not done after %d ms; repeat the call%s"
                         .formatted(
                                 plan.timeout().toMillis(),
-                                replica.map(open -> ": " + open.engine().explain()).orElse("")));
+                                replica.map(open -> ": " + open.engine().explain())
+                                        .orElse(
+                                                opening.isDone()
+                                                        ? ""
+                                                        : ": its replica is being restored, or waits for peers to repair it")));
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.runtime.node;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Storage;
 import io.quorate.runtime.support.Fields;
@@ -16,30 +17,37 @@ import java.util.TreeMap;
  * GroupTakeover} has begun and not ended. The group no longer tells once the lost node has left it.
  * For one thread.
  *
- * <p>It is a metadata record of the storage, which has for each group its number (2 bytes), and
- * whether the role is that of a voter (1 byte).
+ * <p>It is a metadata record of the storage, which has for each group its number (2 bytes), its
+ * {@link Lineage} (12 bytes), the lost node's ID (2 bytes), and whether the role is that of a voter
+ * (1 byte).
  */
 final class InheritedRoles {
     private static final int NOTE = ReservedGroups.HOSTED_NODES;
 
+    /** The role that a lost node had in one life of a group. */
+    record Place(Lineage lineage, NodeId lost, Member.Role role) {}
+
     private final Storage storage;
-    private final Map<Integer, Member.Role> roles;
+    private final Map<Integer, Place> roles;
 
     /** Empty at first: a record whose write has failed may be readable, and still get lost. */
-    private Map<Integer, Member.Role> durable = Map.of();
+    private Map<Integer, Place> durable = Map.of();
 
     InheritedRoles(Storage storage) {
         this.storage = storage;
         this.roles = Fields.read(storage.note(NOTE).orElse(Bytes.EMPTY), InheritedRoles::read);
     }
 
-    /** A group's role, as it is durably stored. */
-    Optional<Member.Role> of(int group) {
-        return Optional.ofNullable(durable.get(group));
+    /**
+     * What is durably stored for a group. That of a removed group with its number does not count.
+     */
+    Optional<Place> of(int group, Lineage lineage) {
+        return Optional.ofNullable(durable.get(group))
+                .filter(place -> place.lineage.equals(lineage));
     }
 
-    void put(int group, Member.Role role) {
-        roles.put(group, role);
+    void put(int group, Place place) {
+        roles.put(group, place);
     }
 
     void remove(int group) {
@@ -54,22 +62,27 @@ final class InheritedRoles {
         }
     }
 
-    static Bytes encode(Map<Integer, Member.Role> roles) {
+    static Bytes encode(Map<Integer, Place> roles) {
         return Fields.write(
                 out -> {
-                    for (Map.Entry<Integer, Member.Role> entry : roles.entrySet()) {
+                    for (Map.Entry<Integer, Place> entry : roles.entrySet()) {
                         out.writeShort(entry.getKey());
-                        out.writeBoolean(entry.getValue() == Member.Role.VOTER);
+                        entry.getValue().lineage.writeTo(out);
+                        out.writeShort(entry.getValue().lost.value());
+                        out.writeBoolean(entry.getValue().role == Member.Role.VOTER);
                     }
                 });
     }
 
-    static Map<Integer, Member.Role> read(DataInputStream in) throws IOException {
-        Map<Integer, Member.Role> roles = new TreeMap<>();
+    static Map<Integer, Place> read(DataInputStream in) throws IOException {
+        Map<Integer, Place> roles = new TreeMap<>();
         while (in.available() > 0) {
             roles.put(
                     in.readUnsignedShort(),
-                    in.readBoolean() ? Member.Role.VOTER : Member.Role.LEARNER);
+                    new Place(
+                            Lineage.readFrom(in),
+                            NodeId.of(in.readUnsignedShort()),
+                            in.readBoolean() ? Member.Role.VOTER : Member.Role.LEARNER));
         }
         return roles;
     }

@@ -30,11 +30,13 @@ final class NodeReplacement implements ReplicaRuntime.Replacement {
     private final List<GroupTakeover> running = new ArrayList<>();
     private final SortedMap<Integer, Failure> failed = new TreeMap<>();
     private int done;
+    private long lastDoneNanos;
 
     NodeReplacement(GroupNode node, ReplicaRuntime.ReplacementPlan plan) {
         this.node = node;
         this.lost = new LostNode(plan.lost(), node.parts());
         this.plan = plan;
+        this.lastDoneNanos = node.parts().control().nanoTime();
         this.roles = new InheritedRoles(node.parts().storage().storage());
         this.waiting = new ArrayDeque<>(new TreeSet<>(plan.groups()));
     }
@@ -56,8 +58,11 @@ final class NodeReplacement implements ReplicaRuntime.Replacement {
     /** Returns whether the group has ended. */
     private boolean advance(GroupTakeover group) {
         try {
-            boolean isDone = group.advance();
-            done += isDone ? 1 : 0;
+            boolean isDone = group.advance(lastDoneNanos);
+            if (isDone) {
+                done++;
+                lastDoneNanos = node.parts().control().nanoTime();
+            }
             return isDone;
         } catch (RuntimeException e) {
             group.cancel();

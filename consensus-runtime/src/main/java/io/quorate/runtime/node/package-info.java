@@ -19,7 +19,8 @@
  *   <li>Joining, and changing members: {@code MemberRequests}, and at the leader {@code
  *       MemberChanges}.
  *   <li>Taking the place of a lost node: {@code NodeReplacement} runs a {@code GroupTakeover} for
- *       each group, with the {@code LostNode} and the {@code InheritedRoles}.
+ *       each group, with the {@code LostNode}, its {@code LeaderContact} and the {@code
+ *       InheritedRoles}.
  * </ul>
  */
 @NullMarked

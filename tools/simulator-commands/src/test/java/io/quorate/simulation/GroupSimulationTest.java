@@ -173,8 +173,8 @@ class GroupSimulationTest {
                 new PlantedMistake(
                                 "a voter replaces a learner",
                                 "node/GroupTakeover",
-                                "roles.put(group, lost.role());",
-                                "lost = self; roles.put(group, lost.role());")
+                                "plan.lost(), lost.role());",
+                                "plan.lost(), self.role());")
                         .soakOnly(),
                 new PlantedMistake(
                                 "a new node votes before it has caught up",

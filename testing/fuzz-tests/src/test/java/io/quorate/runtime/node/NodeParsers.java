@@ -8,6 +8,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.MembershipChange;
+import io.quorate.api.NodeId;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
 import io.quorate.runtime.support.Fields;
@@ -49,7 +50,11 @@ public final class NodeParsers {
         return Parser.ofCodec(
                 note -> Fields.read(note, InheritedRoles::read),
                 InheritedRoles::encode,
-                List.of(Map.of(7, Member.Role.VOTER)));
+                List.of(
+                        Map.of(
+                                7,
+                                new InheritedRoles.Place(
+                                        LINEAGE, NodeId.of(3), Member.Role.VOTER))));
     }
 
     public static Parser catalogs() {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -176,9 +177,10 @@ final class ReplacementApplication implements SimServer.Instance {
         }
     }
 
-    private void open(GroupNode started, int group) {
+    private CompletableFuture<?> open(GroupNode started, int group) {
         Ledger.State state = world.ledger(group).newState(() -> false);
         open.put(group, new Open(started.open(group, state), state));
+        return CompletableFuture.allOf();
     }
 
     private void onStep(int group, Step step) {
