@@ -11,6 +11,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Envelope;
 import io.quorate.api.GroupAdmin;
+import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
@@ -23,16 +24,22 @@ import io.quorate.api.StorageProvider;
 import io.quorate.api.Transport;
 import io.quorate.cli.local.Folders;
 import io.quorate.runtime.history.HistoryStore;
+import io.quorate.runtime.storage.WalStorageProvider;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -41,6 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica whose folder is outdated or damaged keeps it, until {@code replace} is run. */
 @Tag("slow")
@@ -49,6 +57,8 @@ class RejoinTest {
     private static final NodeId THREE = NodeId.of(3);
 
     @TempDir private Path folder;
+
+    private volatile boolean hasAskedForChunk;
 
     @ParameterizedTest
     @CsvSource({"SQLITE, raft", "PLAIN, paxos"})
@@ -119,9 +129,8 @@ class RejoinTest {
             group.stop(3);
             engine[0] = "paxos";
             List<String> files = namesIn(group.folder(3));
-            for (String name : files) {
-                Files.writeString(group.folder(3).resolve(name), "?".repeat(4096));
-            }
+            damageAll(group.folder(3));
+            Path foreign = Files.createFile(group.folder(3).resolve("application.db"));
 
             assertFails(() -> group.start(3), ConsensusError.Corrupt.class);
             assertThat(namesIn(group.folder(3))).containsAll(files);
@@ -131,6 +140,134 @@ class RejoinTest {
 
             assertThat(join(replaced).voters()).contains(THREE);
             assertThat(group.commandsAt(3)).containsExactly("a", "b");
+            assertThat(namesIn(group.folder(3).resolve("set-aside-1")))
+                    .anyMatch(name -> name.equalsIgnoreCase("manifest"))
+                    .anyMatch(name -> name.startsWith("note-"));
+            assertThat(foreign).exists();
+        }
+    }
+
+    @Test
+    void aLeaderThatIsNotListedIsAsked() throws Exception {
+        Set<NodeId> asked = ConcurrentHashMap.newKeySet();
+        try (ReplicaGroup group =
+                filteredGroup(
+                        envelope -> {
+                            asked.add(envelope.to());
+                            return true;
+                        })) {
+            group.start(1, 2, 3);
+            join(group.at(3).submit("a"));
+            group.stop(3);
+            join(group.at(1).submit("b"));
+            int leader = group.leader();
+            join(group.at(3 - leader).submit("c"));
+            damageAll(group.folder(3));
+            List<Member> listed = new ArrayList<>(group.members());
+            listed.remove(leader - 1);
+
+            assertFails(() -> group.startListing(3, listed), ConsensusError.Corrupt.class);
+
+            assertThat(asked).contains(NodeId.of(leader));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCopyFromWithinARejoinDoesNotResumeIt(boolean isPromoted) throws Exception {
+        AtomicBoolean holdsChunks = new AtomicBoolean(true);
+        try (ReplicaGroup group =
+                filteredGroup(envelope -> !(holdsChunks.get() && isChunkCall(envelope)))) {
+            group.start(1, 2, 3);
+            join(group.at(3).submit("a"));
+            group.stop(3);
+            Folders.remove(group.folder(3));
+            GroupAdmin admin = group.replica(1).admin();
+            join(admin.demote(THREE));
+            interruptOnceAsked(() -> group.start(3));
+            Path copy = copyOf(group.folder(3));
+            holdsChunks.set(false);
+            group.start(3);
+            if (isPromoted) {
+                join(admin.promote(THREE));
+            }
+            join(group.at(3).submit("b"));
+            group.stop(3);
+            putBack(copy, group.folder(3));
+            if (isPromoted) {
+                join(admin.demote(THREE));
+            }
+
+            group.start(3);
+
+            assertThat(group.commandsAt(3)).containsExactly("a", "b");
+            assertThat(group.replica(3).failure()).isEmpty();
+        }
+    }
+
+    @Test
+    void aUsedStateMachineRejoinsAfterACrashThatHasLeftNoStorage() throws Exception {
+        AtomicBoolean holdsChunks = new AtomicBoolean(true);
+        try (ReplicaGroup group =
+                filteredGroup(envelope -> !(holdsChunks.get() && isChunkCall(envelope)))) {
+            group.start(1, 2, 3);
+            join(group.at(3).submit("a"));
+            ReplicaGroup.Journal used = group.journal(3);
+            group.stop(3);
+            damageAll(group.folder(3));
+            CompletionStage<Membership> replaced = beginToReplace(group.replica(1).admin());
+            interruptOnceAsked(() -> group.start(3, used));
+            for (Path file : WalStorageProvider.filesIn(group.folder(3))) {
+                Files.delete(file);
+            }
+            holdsChunks.set(false);
+
+            group.start(3, used);
+
+            assertThat(join(replaced).voters()).contains(THREE);
+            assertThat(group.commandsAt(3)).containsExactly("a");
+            assertThat(group.folder(3).resolve("rejoining")).doesNotExist();
+        }
+    }
+
+    private boolean isChunkCall(Envelope envelope) {
+        boolean isCall =
+                envelope.from().equals(THREE) && envelope.payload().toUtf8().contains("chunk");
+        if (isCall) {
+            hasAskedForChunk = true;
+        }
+        return isCall;
+    }
+
+    private void interruptOnceAsked(Runnable start) {
+        interruptWhen(() -> hasAskedForChunk, start);
+    }
+
+    private static void interruptWhen(BooleanSupplier isTime, Runnable start) {
+        FutureTask<Void> task = new FutureTask<>(start, null);
+        Thread starter = new Thread(task);
+        starter.start();
+        await(isTime::getAsBoolean);
+        starter.interrupt();
+        assertThatThrownBy(task::get).hasMessageContaining(new ConsensusError.Closed().message());
+    }
+
+    /** A group that sends only those envelopes of a rejoin that pass. */
+    private ReplicaGroup filteredGroup(Predicate<Envelope> passes) throws IOException {
+        Predicate<Envelope> all =
+                envelope -> envelope.group() != ReservedGroups.REJOIN || passes.test(envelope);
+        return new ReplicaGroup(
+                folder,
+                "raft",
+                "inmemory",
+                builder ->
+                        builder.transportFactory(
+                                (provider, context) -> filtered(provider.create(context), all)));
+    }
+
+    private static void damageAll(Path directory) throws IOException {
+        for (String name : namesIn(directory)) {
+            Files.writeString(directory.resolve(name), "?".repeat(4096));
         }
     }
 
@@ -163,18 +300,8 @@ class RejoinTest {
         AtomicLong sentMax = new AtomicLong(stateBytes / 2);
         Predicate<Envelope> passes =
                 envelope ->
-                        envelope.group() != ReservedGroups.REJOIN
-                                || (sent.get() < sentMax.get()
-                                        && sent.addAndGet(envelope.payload().size()) > 0);
-        try (ReplicaGroup group =
-                new ReplicaGroup(
-                        folder,
-                        "raft",
-                        "inmemory",
-                        builder ->
-                                builder.transportFactory(
-                                        (provider, context) ->
-                                                filtered(provider.create(context), passes)))) {
+                        sent.get() < sentMax.get() && sent.addAndGet(envelope.payload().size()) > 0;
+        try (ReplicaGroup group = filteredGroup(passes)) {
             group.start(1, 2, 3);
             Stream.generate(() -> group.at(1).submit("x".repeat(30_000)))
                     .limit(200)
@@ -184,16 +311,11 @@ class RejoinTest {
             Folders.remove(group.folder(3));
             CompletionStage<Membership> replaced = beginToReplace(group.replica(1).admin());
 
-            FutureTask<Void> first = new FutureTask<>(() -> group.start(3), null);
-            Thread starter = new Thread(first);
-            starter.start();
-            await(
+            interruptWhen(
                     () ->
                             sent.get() >= sentMax.get()
-                                    && receivedBytes(group.folder(3)) > stateBytes / 3);
-            starter.interrupt();
-            assertThatThrownBy(first::get)
-                    .hasMessageContaining(new ConsensusError.Closed().message());
+                                    && receivedBytes(group.folder(3)) > stateBytes / 3,
+                    () -> group.start(3));
 
             sent.set(0);
             sentMax.set(Long.MAX_VALUE);

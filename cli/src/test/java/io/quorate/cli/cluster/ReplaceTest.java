@@ -3,10 +3,13 @@ package io.quorate.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
+import io.quorate.api.Providers;
+import io.quorate.api.Storage;
 import io.quorate.cli.Cli;
 import io.quorate.cli.local.FolderMembers;
 import io.quorate.cli.local.Folders;
@@ -15,6 +18,8 @@ import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.v1.StateReply;
 import io.quorate.kv.v1.StateRequest;
+import io.quorate.runtime.digest.DivergenceMark;
+import io.quorate.runtime.history.HistoryStore;
 import io.quorate.server.node.Node;
 import io.quorate.server.node.TestNodes;
 import io.quorate.server.peer.PeerConnections;
@@ -25,6 +30,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,7 +59,9 @@ class ReplaceTest {
             Path oldDisk = Files.move(data, directory.resolve("old-disk"));
             cluster.ok("kv", "put", "after", "2", "--namespace", name);
 
-            assertStopsForLostData(cluster);
+            cluster.start(3);
+            assertThat(cluster.node(3).mayRejoin()).as("after a refusal").isFalse();
+            awaitAmnesia(cluster);
             assertLeaderRefusesAVoter(cluster);
 
             demoteByAnInterruptedCommand(cluster);
@@ -115,6 +123,48 @@ class ReplaceTest {
             assertThat(cluster.node(3).mayRejoin()).isFalse();
             assertThat(data.resolve("set-aside-1/consensus")).isDirectory();
             assertVotesAgain(cluster, "shop");
+        }
+    }
+
+    @Test
+    void aRejoinThatReachesNobodyMayBeRepeated() throws Exception {
+        try (FolderCluster cluster = new FolderCluster(directory.resolve("c"))) {
+            try (Storage storage =
+                    Providers.storages()
+                            .named("wal")
+                            .open(cluster.config(3).storageContext("raft"))) {
+                HistoryStore.reserveFor(UUID.randomUUID().toString(), storage);
+            }
+
+            cluster.start(3);
+
+            assertThat(cluster.node(3).mayRejoin()).isTrue();
+        }
+    }
+
+    @Test
+    void aDivergedNodeWithoutALogIsReplaced() throws Exception {
+        try (FolderCluster cluster = new FolderCluster(directory.resolve("c"))) {
+            cluster.start(1, 2, 3);
+            cluster.ok("kv", "put", "before", "1");
+            cluster.ok("kv", "put", "after", "2");
+            cluster.awaitApplied();
+            cluster.kill(3);
+            Path data = cluster.config(3).dataDirectory();
+            new DivergenceMark(data).set(new ConsensusError.Diverged(1, Bytes.EMPTY, Bytes.EMPTY));
+            for (Path file : list(data.resolve("consensus"), "*")) {
+                Folders.remove(file);
+            }
+            assertThatThrownBy(() -> Node.rebuild(cluster.config(3)))
+                    .hasMessageContaining("replace it instead");
+            assertThatThrownBy(() -> Node.start(cluster.config(3)))
+                    .hasMessageContaining("the log is missing");
+            demoteByAnInterruptedCommand(cluster);
+
+            cluster.start(3);
+
+            assertThat(data.resolve("set-aside-1/diverged")).exists();
+            assertVotesAgain(cluster, "default");
         }
     }
 

@@ -161,6 +161,15 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
     }
 
     /**
+     * The number of the log that follows this point, in the storage of any member. Internal.
+     *
+     * @hidden
+     */
+    public int logOf(int group) {
+        return GenerationStorage.of(generation.number(), group);
+    }
+
+    /**
      * The rest of {@link #writeTo}, once the snapshot is {@linkplain #snapshotsIn stored}.
      * Internal.
      *
@@ -175,7 +184,7 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
                 stored);
         List<Bytes> records = format(engines, generation).startingAt(snapshot, epoch);
         GenerationStorage stores = new GenerationStorage(storage, group);
-        int log = stores.of(generation.number());
+        int log = logOf(group);
         append(storage.openLog(log, GenerationStorage.IGNORED), records);
         if (generation.number() > 0) {
             GenerationChain.from(generation).writeTo(stores);

@@ -13,6 +13,7 @@ import io.quorate.api.GroupAdmin;
 import io.quorate.api.NodeId;
 import io.quorate.api.OperationProgress;
 import io.quorate.api.Replica;
+import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotInfo;
@@ -158,24 +159,22 @@ public final class Group implements AutoCloseable {
     }
 
     private Optional<JoinPointSource> newJoinPoints(GroupBuilder plan) {
-        if (plan.isOwnHistory.isEmpty()
-                || plan.engines.isEmpty()
-                || !(engine instanceof SwitchableEngine switchable)) {
+        if (plan.isOwnHistory.isEmpty() || plan.engines.isEmpty() || switchable.isEmpty()) {
             return Optional.empty();
         }
         Engines engines = plan.engines.get();
         return Optional.of(
                 new JoinPointSource(
                         context,
-                        switchable,
-                        learner -> joinPoint(switchable, engines, learner),
+                        switchable(),
+                        learner -> joinPoint(engines, learner),
                         plan.isOwnHistory.get(),
                         plan.blockingLanes("rejoin")));
     }
 
     /** With sessions, their no-op is used, since a member may run a plain engine. */
-    private CompletionStage<JoinPoint> joinPoint(
-            SwitchableEngine own, Engines engines, NodeId learner) {
+    private CompletionStage<JoinPoint> joinPoint(Engines engines, NodeId learner) {
+        SwitchableEngine own = switchable();
         return sessions.isEmpty()
                 ? JoinPoint.take(own, engines, learner)
                 : JoinPoint.take(
@@ -282,6 +281,11 @@ public final class Group implements AutoCloseable {
     /** The group behind a replica. */
     public static Group of(Replica replica) {
         return ((Administration) replica.admin()).group();
+    }
+
+    /** The group behind what a node or a start of this runtime has returned. */
+    public static Group of(ReplicaRuntime.Group hosted) {
+        return ((Administration) hosted.admin()).group();
     }
 
     /** Recovers the replica from its storage, and starts it. */

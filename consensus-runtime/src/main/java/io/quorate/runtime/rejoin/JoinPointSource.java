@@ -6,14 +6,18 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
+import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
+import io.quorate.api.Storage;
 import io.quorate.api.Transport;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.host.Incarnations;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.rejoin.RejoinMessages.Chunk;
@@ -23,6 +27,7 @@ import io.quorate.runtime.support.Fields;
 import io.quorate.runtime.transfer.SnapshotSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,8 +57,23 @@ public final class JoinPointSource implements AutoCloseable {
     private final Lanes lanes;
     private final PeerCalls calls;
     private final SnapshotSource snapshots;
+    private final Storage storage;
+    private final int group;
 
-    private record Given(Generation generation, long position) {}
+    /**
+     * @param admission empty for the state of a rebuild
+     */
+    private record Given(Generation generation, long position, Optional<Admission> admission) {}
+
+    /**
+     * What must not change while a learner may still begin at its join point. Otherwise it may have
+     * run from there already, and ask again from an older copy of its folder.
+     *
+     * @param log the log in whose boot handshake this node has last met the learner's {@code
+     *     incarnation}
+     */
+    private record Admission(
+            long epoch, long membersVersion, int log, Optional<UUID> incarnation) {}
 
     /** The one snapshot that each peer may read. */
     private final Map<NodeId, Given> given = new ConcurrentHashMap<>();
@@ -72,6 +92,8 @@ public final class JoinPointSource implements AutoCloseable {
             Predicate<String> isOwnHistory,
             Lanes lanes) {
         Transport transport = context.transport();
+        this.storage = context.storage();
+        this.group = context.group();
         this.engine = engine;
         this.points = points;
         this.isOwnHistory = isOwnHistory;
@@ -99,10 +121,7 @@ public final class JoinPointSource implements AutoCloseable {
                 (from, history) ->
                         CompletableFuture.completedStage(standing(from, history).encode()));
         calls.serve(RejoinMessages.JOIN_POINT, this::joinPoint);
-        calls.serve(
-                RejoinMessages.OFFER,
-                (from, chunk) ->
-                        CompletableFuture.completedStage(offer(from, Chunk.decode(chunk))));
+        calls.serve(RejoinMessages.OFFER, (from, chunk) -> offer(from, Chunk.decode(chunk)));
         calls.serveInOrder(RejoinMessages.CHUNK, (from, chunk) -> read(from, Chunk.decode(chunk)));
         calls.start();
     }
@@ -149,7 +168,12 @@ public final class JoinPointSource implements AutoCloseable {
                                             info ->
                                                     info.position() > serving.start()
                                                             && !store.isDamaged())
-                                    .map(info -> new Given(serving, info.position()));
+                                    .map(
+                                            info ->
+                                                    new Given(
+                                                            serving,
+                                                            info.position(),
+                                                            Optional.empty()));
                         });
     }
 
@@ -179,17 +203,56 @@ public final class JoinPointSource implements AutoCloseable {
             throw invalid("node " + node + " is not a learner");
         }
         return points.apply(node)
-                .thenApply(
+                .thenApplyAsync(
                         point -> {
                             LOG.info(
                                     "node {} gets the snapshot at position {} to join again",
                                     node,
                                     point.snapshot().position());
+                            Admission admission = admissionOf(node, point.logOf(group));
                             given.put(
                                     node,
-                                    new Given(point.generation(), point.snapshot().position()));
+                                    new Given(
+                                            point.generation(),
+                                            point.snapshot().position(),
+                                            Optional.of(admission)));
                             return point.encode();
-                        });
+                        },
+                        lanes::loop);
+    }
+
+    private Admission admissionOf(NodeId node, int log) {
+        EngineStatus status = engine.status();
+        UUID incarnation = Incarnations.known(storage.note(log)).peers().get(node);
+        return new Admission(
+                status.epoch(),
+                status.membership().version(),
+                log,
+                Optional.ofNullable(incarnation));
+    }
+
+    private CompletionStage<Bytes> offer(NodeId node, Chunk request) {
+        Given snapshot = givenTo(node, request);
+        Bytes offer = hold(node, snapshot);
+        return snapshot.admission()
+                .map(admission -> confirm(node, admission))
+                .orElseGet(CompletableFuture::allOf)
+                .thenApply(confirmed -> offer);
+    }
+
+    /** Reads first, since a deposed leader would not know of a change. */
+    private CompletionStage<Void> confirm(NodeId node, Admission admission) {
+        return engine.read(ReadMode.LINEARIZABLE)
+                .thenAcceptAsync(
+                        read -> {
+                            if (read instanceof ReadResult.Refused refused) {
+                                throw refused.error().asException();
+                            }
+                            if (!admission.equals(admissionOf(node, admission.log()))) {
+                                throw invalid("the join point of node " + node + " is outdated");
+                            }
+                        },
+                        lanes::loop);
     }
 
     /** The snapshot that a request is for, if it may still be sent. */
@@ -204,14 +267,14 @@ public final class JoinPointSource implements AutoCloseable {
      * Offers nothing while a checkpoint is being exported. An offered snapshot is held, or a busy
      * leader would replace it before each download had begun or resumed.
      */
-    private Bytes offer(NodeId node, Chunk request) {
-        Generation generation = givenTo(node, request).generation();
+    private Bytes hold(NodeId node, Given snapshot) {
+        Generation generation = snapshot.generation();
         SnapshotStore store = engine.snapshots(generation);
         watchIdle();
         Optional<SnapshotInfo> held =
-                snapshots.holdFor(node, generation.number(), store, request.position());
+                snapshots.holdFor(node, generation.number(), store, snapshot.position());
         boolean isCurrent =
-                store.current().filter(info -> info.position() == request.position()).isPresent();
+                store.current().filter(info -> info.position() == snapshot.position()).isPresent();
         if (isCurrent ? store.isDamaged() : held.isEmpty()) {
             throw invalid("it no longer has that snapshot");
         }

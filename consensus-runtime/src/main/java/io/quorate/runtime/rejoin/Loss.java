@@ -39,9 +39,14 @@ public record Loss(Optional<String> history, boolean hasData, Optional<JoinPoint
                 || storage.note(KEY).filter(Bytes::isEmpty).isPresent();
     }
 
-    /** Stores {@link #begun}. It must be emptied before the storage gets a log. */
-    static void record(Optional<JoinPoint> begun, Storage storage) {
-        storage.putNote(KEY, begun.map(JoinPoint::encode).orElse(Bytes.EMPTY));
+    /** Call it before the new storage gets a log. It forgets {@link #begun}. */
+    public static void markPartOfState(Storage storage) {
+        storage.putNote(KEY, Bytes.EMPTY);
+    }
+
+    /** Stores {@link #begun}. */
+    static void record(JoinPoint begun, Storage storage) {
+        storage.putNote(KEY, begun.encode());
     }
 
     /** This loss, in that history. */

@@ -66,6 +66,7 @@ public final class Rejoin implements AutoCloseable {
     private final CompletableFuture<Boolean> outcome = new CompletableFuture<>();
 
     private Loss loss;
+    private volatile boolean hasCleared;
 
     /** When an attempt has last ended with this replica as a learner. */
     private OptionalLong learnerNanos = OptionalLong.empty();
@@ -106,6 +107,11 @@ public final class Rejoin implements AutoCloseable {
         return outcome;
     }
 
+    /** Whether the folder no longer has the storage that this rejoin has found there. */
+    public boolean hasCleared() {
+        return hasCleared;
+    }
+
     private void attempt() {
         CompletableFuture.allOf()
                 .thenCompose(now -> survey())
@@ -114,8 +120,7 @@ public final class Rejoin implements AutoCloseable {
     }
 
     private CompletionStage<Survey.Result> survey() {
-        transport.updatePeers(host.members());
-        return new Survey(transport, calls, lanes, history).start();
+        return new Survey(host.members(), transport, calls, lanes, history).start();
     }
 
     private CompletionStage<Boolean> onSurveyed(Survey.Result found) {
@@ -189,18 +194,23 @@ public final class Rejoin implements AutoCloseable {
     private Storage storageFor(JoinPoint point) throws IOException {
         point.requireSupport(host.engines());
         if (!loss.begun().equals(Optional.of(point))) {
-            host.clear(loss.hasData());
+            if (loss.hasData() && loss.history().isEmpty()) {
+                host.clearUnidentified();
+            } else {
+                host.clear(loss.hasData());
+            }
+            hasCleared = true;
             loss = new Loss(history.answer(), false, Optional.of(point));
         }
         Storage storage = attempt.add(host.openStorage(point.generation().origin()));
         HistoryStore.reserveFor(history.answer().orElseThrow(), storage);
-        Loss.record(Optional.of(point), storage);
+        Loss.record(point, storage);
         return storage;
     }
 
     private boolean finish(NodeId leader, JoinPoint point, Storage storage) {
         try {
-            Loss.record(Optional.empty(), storage);
+            Loss.markPartOfState(storage);
             point.completeIn(storage, 0, host.engines());
         } catch (IOException e) {
             throw failed(e);

@@ -37,6 +37,14 @@ public interface RejoinHost {
      */
     void clear(boolean hasData) throws IOException;
 
+    /**
+     * As {@link #clear}, for data that name no history. They may be the last copy of another one,
+     * so a host whose {@code clear} deletes data must keep these.
+     */
+    default void clearUnidentified() throws IOException {
+        clear(true);
+    }
+
     /** Opens the storage, and creates it for this engine if there is none. */
     Storage openStorage(String firstEngine);
 

@@ -10,6 +10,7 @@ import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.rejoin.RejoinMessages.Standing;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Asks the peers that are up whether this replica is a learner, and who leads. Loop lane only. */
+/**
+ * Asks the peers that are up, and each leader that they name, whether this replica is a learner,
+ * and who leads. Loop lane only.
+ */
 final class Survey {
 
     private static final long POLL_NANOS = Duration.ofMillis(20).toNanos();
@@ -30,6 +34,7 @@ final class Survey {
      */
     record Result(Standing standing, boolean isFinal, boolean hasSilentPeer) {}
 
+    private final List<Member> members;
     private final Transport transport;
     private final PeerCalls calls;
     private final Lanes lanes;
@@ -39,7 +44,13 @@ final class Survey {
     private final Map<NodeId, Standing> answers = new TreeMap<>();
     private final CompletableFuture<Result> result = new CompletableFuture<>();
 
-    Survey(Transport transport, PeerCalls calls, Lanes lanes, HistoryQuestion history) {
+    Survey(
+            List<Member> members,
+            Transport transport,
+            PeerCalls calls,
+            Lanes lanes,
+            HistoryQuestion history) {
+        this.members = new ArrayList<>(members);
         this.transport = transport;
         this.calls = calls;
         this.lanes = lanes;
@@ -48,6 +59,7 @@ final class Survey {
     }
 
     CompletionStage<Result> start() {
+        transport.updatePeers(List.copyOf(members));
         poll();
         return result;
     }
@@ -89,7 +101,19 @@ final class Survey {
                             Bytes.utf8(id.get()),
                             RejoinMessages.ANSWER_TIMEOUT.multipliedBy(2));
             asked.put(peer, call);
-            call.thenAccept(answer -> answers.put(peer, Standing.decode(answer)));
+            call.thenAccept(answer -> onAnswer(peer, Standing.decode(answer)));
+        }
+    }
+
+    private void onAnswer(NodeId peer, Standing answer) {
+        answers.put(peer, answer);
+        answer.leader().ifPresent(this::add);
+    }
+
+    private void add(Member leader) {
+        if (members.stream().noneMatch(known -> known.id().equals(leader.id()))) {
+            members.add(leader);
+            transport.updatePeers(List.copyOf(members));
         }
     }
 

@@ -52,6 +52,10 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
     private final StorageContext context;
     private final Optional<LogRepair> repair;
     private final EngineFactory factory;
+
+    /** Empty unless the replica can change its engine. */
+    private final Optional<Engines> engines;
+
     private final RestoreNotice notice;
 
     SingleGroupHost(ReplicaPlan plan, Optional<LogRepair> repair) {
@@ -59,12 +63,12 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
         this.context = plan.storageContext();
         this.repair = repair;
         this.notice = new RestoreNotice(plan);
-        EngineFactory given = plan.engineFactory().orElseGet(() -> defaultFactory(plan.engine()));
-        this.factory =
-                given instanceof SwitchableEngineFactory switchable
-                        ? new SwitchableEngineFactory(
+        this.factory = plan.engineFactory().orElseGet(() -> defaultFactory(plan.engine()));
+        this.engines =
+                factory instanceof SwitchableEngineFactory switchable
+                        ? Optional.of(
                                 switchable.engines().with(plan.engine(), plan.engineSettings()))
-                        : given;
+                        : Optional.empty();
     }
 
     /** An engine without a log format may use its context in ways that a change would break. */
@@ -78,13 +82,13 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
         // Before any file is touched, so that a mistake in the settings changes nothing.
         newScheduler().ifPresent(BackupScheduler::close);
         try (notice) {
-            ReplicaRestore.adopt(plan, factory instanceof SwitchableEngineFactory, notice);
+            ReplicaRestore.adopt(plan, engines.isPresent(), notice);
             return ReplicaStart.await(this, "rejoin-" + context.node());
         }
     }
 
     private Optional<BackupScheduler> newScheduler() {
-        if (plan.backups().isPresent() && !(factory instanceof SwitchableEngineFactory)) {
+        if (plan.backups().isPresent() && engines.isEmpty()) {
             throw new ConsensusError.Invalid(
                             "backups need an engine that can be changed, and no engine factory of your own")
                     .asException();
@@ -124,20 +128,14 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
 
     @Override
     public Optional<RejoinHost> rejoinHost() {
-        return factory instanceof SwitchableEngineFactory switchable
-                        && plan.storage().survivesProcess()
-                ? Optional.of(
-                        new ReplicaFolder(
-                                plan,
-                                switchable.engines(),
-                                () -> firstEngine(switchable.engines())))
-                : Optional.empty();
+        return engines.filter(any -> plan.storage().survivesProcess())
+                .map(all -> new ReplicaFolder(plan, all, () -> firstEngine(all)));
     }
 
-    private String firstEngine(Engines engines) {
+    private String firstEngine(Engines all) {
         return knowsFirstEngine
                 ? plan.engine().name()
-                : new ReplicaStorage(plan, plan.storage(), engines).firstOfPeers();
+                : new ReplicaStorage(plan, plan.storage(), all).firstOfPeers();
     }
 
     private SingleGroup open(OpenParts parts, Opening opening) {
@@ -146,8 +144,9 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
         HistoryStore store = historyIn(storage);
         opening.check(storage, store);
         if (store.isEmpty() && storage.snapshots(0).current().isEmpty()) {
-            requireEmptyState();
+            requireEmptyState(opening);
         }
+        ReplicaFolder.unmark(context.directory());
         if (store.isRestored() && HistoryStore.idIn(storage).isEmpty()) {
             notice.start();
         }
@@ -186,18 +185,21 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
     }
 
     private Storage openStorage(StorageProvider storages, OpenParts parts) {
-        if (!(factory instanceof SwitchableEngineFactory switchable)) {
+        if (engines.isEmpty()) {
             return parts.add(factory.openStorage(storages, context));
         }
-        ReplicaStorage files = new ReplicaStorage(plan, storages, switchable.engines());
+        ReplicaStorage files = new ReplicaStorage(plan, storages, engines.get());
         StoredGroup stored = parts.add(files.open());
         plan = files.beginningWith(stored.firstEngine());
         knowsFirstEngine = true;
         return stored.storage();
     }
 
-    private void requireEmptyState() {
+    private void requireEmptyState(Opening opening) {
         long applied = plan.stateMachine().lastApplied();
+        if (applied > 0 && ReplicaFolder.isMarked(context.directory())) {
+            throw opening.unfinishedRejoin();
+        }
         if (applied > 0) {
             throw new ConsensusError.Invalid(
                             "the state machine is at position %d already, but %s has no log. Give each start a new, empty state machine, and move its files away if it has any; or name the folder that it has run with"
@@ -248,8 +250,8 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
     }
 
     private GroupBuilder builder(EngineContext engine) {
-        return factory instanceof SwitchableEngineFactory switchable
-                ? GroupBuilder.of(engine, plan.engine().name(), switchable.engines())
+        return engines.isPresent()
+                ? GroupBuilder.of(engine, plan.engine().name(), engines.get())
                 : GroupBuilder.of(engine, wrapped -> factory.create(plan.engine(), wrapped));
     }
 }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Opening {
 
     private final boolean mayRejoin;
+    private final boolean followsRefusal;
 
     /** Completes when a replica that has waited for its peers goes on. */
     private final CompletableFuture<Void> kept = new CompletableFuture<>();
@@ -25,9 +26,15 @@ public final class Opening {
     private @Nullable HistoryStore store;
     private Loss loss = Loss.OF_UNREADABLE_FOLDER;
     private boolean isUnfinished;
+    private boolean knewOfLoss;
     private Optional<HistoryGate> asking = Optional.empty();
 
-    Opening(boolean mayRejoin) {
+    /**
+     * @param followsRefusal whether this start has tried to rejoin, and no peer has had it as a
+     *     learner
+     */
+    Opening(boolean mayRejoin, boolean followsRefusal) {
+        this.followsRefusal = followsRefusal;
         this.mayRejoin = mayRejoin;
     }
 
@@ -40,12 +47,26 @@ public final class Opening {
     public void check(Storage storage, HistoryStore history) {
         store = history;
         loss = Loss.of(storage, history);
-        isUnfinished = history.interruptedJoin().isPresent();
-        if (isUnfinished && (mayRejoin || Loss.hasPartOfState(storage))) {
-            throw new ConsensusError.Invalid(
-                            "this replica was interrupted while it rejoined, and no member that it reaches has it as a learner; start it again when they are up, after 'replace'")
-                    .asException();
+        knewOfLoss = history.lostIn().isPresent();
+        if (history.interruptedJoin().isPresent() && (mayRejoin || Loss.hasPartOfState(storage))) {
+            throw unfinishedRejoin();
         }
+    }
+
+    /** Ends the attempt, once it is thrown: an interrupted rejoin must go on first. */
+    public RuntimeException unfinishedRejoin() {
+        isUnfinished = true;
+        return new ConsensusError.Invalid(
+                        "this replica was interrupted while it rejoined, and no member that it reaches has it as a learner; start it again when they are up, after 'replace'")
+                .asException();
+    }
+
+    /**
+     * Whether another start may rejoin, if the replica stops for lost data. A refusal counts only
+     * once a peer has told of the loss: until then, the peers may all have been down.
+     */
+    public boolean mayRejoinLater() {
+        return mayRejoin || (followsRefusal && !knewOfLoss);
     }
 
     /**

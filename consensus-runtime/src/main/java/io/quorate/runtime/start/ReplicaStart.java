@@ -90,6 +90,7 @@ public final class ReplicaStart<T> {
     private @Nullable T waiting;
 
     private Optional<RejoinHost> rejoinHost;
+    private boolean isRefused;
     private int repairs;
 
     private ReplicaStart(Host<T> host, Environment environment) {
@@ -174,7 +175,7 @@ public final class ReplicaStart<T> {
     // ---- the sequence ----
 
     private void open() {
-        Opening opening = new Opening(rejoinHost.isPresent());
+        Opening opening = new Opening(rejoinHost.isPresent(), isRefused);
         T replica;
         try {
             replica = host.open(opening);
@@ -241,7 +242,8 @@ public final class ReplicaStart<T> {
     }
 
     /**
-     * @param otherwise runs if the group does not take the replica back
+     * @param otherwise runs if the group does not take the replica back, and the folder is
+     *     unchanged
      */
     private void rejoin(Opening opening, Runnable otherwise) {
         RejoinHost folder = rejoinHost.orElseThrow();
@@ -256,7 +258,14 @@ public final class ReplicaStart<T> {
                                 environment.steps()));
         after(
                 rejoin.start(),
-                hasJoined -> (hasJoined ? (Runnable) this::open : otherwise).run(),
+                hasJoined -> {
+                    isRefused = !hasJoined;
+                    if (hasJoined || rejoin.hasCleared()) {
+                        open();
+                    } else {
+                        otherwise.run();
+                    }
+                },
                 ReplicaStart::rethrow);
     }
 

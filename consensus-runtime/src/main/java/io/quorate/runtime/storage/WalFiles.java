@@ -19,6 +19,7 @@ import io.quorate.runtime.storage.wal.SyncedMark;
 import io.quorate.runtime.storage.wal.WalFormat;
 import io.quorate.runtime.storage.wal.WalRecovery;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -163,6 +164,16 @@ final class WalFiles {
         remove(disk, RedundantFiles::isName);
         remove(disk, Manifest.NAME::equals);
         remove(disk, name -> isOurs(name) || name.equals(Ballast.NAME));
+    }
+
+    /** The names of a storage's files, in the order in which {@link #destroy} removes them. */
+    static List<String> ownIn(List<String> names) {
+        return names.stream()
+                .filter(WalFiles::isOurs)
+                .sorted(
+                        Comparator.comparing((String name) -> !RedundantFiles.isName(name))
+                                .thenComparing(name -> !name.equals(Manifest.NAME)))
+                .toList();
     }
 
     private static void remove(Disk disk, Predicate<String> which) throws IOException {

@@ -130,6 +130,18 @@ public final class WalStorageProvider implements StorageProvider {
         }
     }
 
+    /**
+     * The files of a closed storage, without others in its directory. If they are moved away in
+     * this order, a crash never leaves a storage that opens with a part of its records. Internal.
+     *
+     * @hidden
+     */
+    public static List<Path> filesIn(Path directory) throws IOException {
+        return WalFiles.ownIn(FileDisk.in(directory).list()).stream()
+                .map(directory::resolve)
+                .toList();
+    }
+
     @Override
     public StorageReport inspect(Path directory, StorageReport.RecordVisitor visitor) {
         return WalInspection.of(directory, visitor);

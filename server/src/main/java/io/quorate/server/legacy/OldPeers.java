@@ -14,6 +14,7 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.history.HistoryStore;
+import io.quorate.runtime.rejoin.Loss;
 import io.quorate.runtime.rejoin.RejoinHost;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Rebuild;
@@ -37,15 +38,16 @@ public final class OldPeers {
     private static final long STATUS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final NodeConfig config;
-    private final String history;
+    private final Optional<String> history;
     private final List<Member> members;
     private final KvSecurity own;
 
     /**
-     * @param history the ID of the node's history; peers of another one refuse its calls
+     * @param history the ID of the node's history; peers of another one refuse its calls. Empty for
+     *     the rebuild of a log from before 0.4.0
      * @param members those to ask; they name the leader
      */
-    public OldPeers(NodeConfig config, String history, List<Member> members) {
+    public OldPeers(NodeConfig config, Optional<String> history, List<Member> members) {
         this.config = config;
         this.history = history;
         this.members =
@@ -55,7 +57,7 @@ public final class OldPeers {
                                         !each.id().equals(config.self())
                                                 && !each.clientAddress().isEmpty())
                         .toList();
-        this.own = config.clients().asClient().withHistory(Optional.of(history));
+        this.own = config.clients().asClient().withHistory(history);
     }
 
     /**
@@ -173,7 +175,8 @@ public final class OldPeers {
 
     private void write(JoinPoint point, StateReceiver state, RejoinHost folder) throws IOException {
         try (Storage storage = folder.openStorage(point.generation().origin())) {
-            HistoryStore.reserveFor(history, storage);
+            HistoryStore.reserveFor(history.orElseThrow(), storage);
+            Loss.markPartOfState(storage);
             point.writeTo(storage, ReservedGroups.SERVER_STATE, folder.engines(), state::copyTo);
         } catch (KvFailure e) {
             // Or the next attempt would set this storage aside like the old one.

@@ -43,8 +43,6 @@ final class LostFolder implements RejoinHost {
     /** Read once, before the log is set aside. */
     private final Supplier<Optional<EngineTrial.Found>> oldLog = Suppliers.memoize(this::readLog);
 
-    private boolean hasAskedPeers;
-
     LostFolder(NodeParts parts, RepairProbes probes) {
         this.config = parts.config();
         this.parts = parts;
@@ -58,11 +56,6 @@ final class LostFolder implements RejoinHost {
             LOG.debug("node {} cannot read the members from its log", config.self(), e);
             return Optional.empty();
         }
-    }
-
-    /** Whether a rejoin was tried. */
-    boolean hasAskedPeers() {
-        return hasAskedPeers;
     }
 
     @Override
@@ -87,7 +80,7 @@ final class LostFolder implements RejoinHost {
 
     @Override
     public Transport connect(UUID boot) {
-        hasAskedPeers = true;
+
         probes.start();
         return parts.connect(
                 boot,
@@ -126,8 +119,7 @@ final class LostFolder implements RejoinHost {
 
     @Override
     public boolean rejoinThroughOldPeers(Loss loss) {
-        return loss.history()
-                .filter(id -> new OldPeers(config, id, members()).rejoin(this, loss.hasData()))
-                .isPresent();
+        return loss.history().isPresent()
+                && new OldPeers(config, loss.history(), members()).rejoin(this, loss.hasData());
     }
 }

@@ -12,6 +12,7 @@ import io.quorate.server.thread.DaemonThreads;
 import io.quorate.server.thread.ThreadScheduler;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /** A running node: the handle by which its owner observes and stops it. */
 public final class Node implements AutoCloseable {
@@ -23,9 +24,9 @@ public final class Node implements AutoCloseable {
     private final Container container;
     private final KvReplica replica;
     private final CompletionStage<NodeStop> stopped;
-    private final boolean mayRejoin;
+    private final BooleanSupplier mayRejoin;
 
-    Node(NodeConfig config, Container container, boolean mayRejoin) {
+    Node(NodeConfig config, Container container, BooleanSupplier mayRejoin) {
         this.mayRejoin = mayRejoin;
         this.config = config;
         this.container = container;
@@ -76,10 +77,11 @@ public final class Node implements AutoCloseable {
     /**
      * Whether another start is worth trying if this node stops with {@link ConsensusError.Amnesia}.
      * A node whose folder is an older copy learns of that only while it runs, and rejoins at its
-     * next start. False if this start has tried to rejoin already, or could not.
+     * next start. False if this start has rejoined, has tried in vain although it knew of its loss,
+     * or could not.
      */
     public boolean mayRejoin() {
-        return mayRejoin;
+        return mayRejoin.getAsBoolean();
     }
 
     /**

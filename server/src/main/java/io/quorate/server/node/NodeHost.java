@@ -6,6 +6,7 @@ import io.quorate.runtime.rejoin.RejoinHost;
 import io.quorate.runtime.start.Opening;
 import io.quorate.runtime.start.ReplicaStart;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.NodeFolder;
 import io.quorate.server.disk.DiskMonitor;
 import io.quorate.server.lifecycle.Container;
 import io.quorate.server.repair.NodeRepair;
@@ -23,7 +24,7 @@ final class NodeHost implements ReplicaStart.Host<Node> {
     private final Supplier<Scheduler> schedulers;
     private final NodeParts parts;
     private final NodeRepair repair;
-    private final Optional<LostFolder> lost;
+    private final Optional<RejoinHost> lost;
 
     NodeHost(NodeConfig config, boolean mayRejoin, Supplier<Scheduler> schedulers) {
         this.config = config;
@@ -43,6 +44,13 @@ final class NodeHost implements ReplicaStart.Host<Node> {
     @Override
     public Node open(Opening opening) {
         Optional<ConsensusError.Diverged> known = new DivergenceMark(config.dataDirectory()).read();
+        if (isDivergedWithoutLog()) {
+            throw new ConsensusError.Corrupt(
+                            config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER).toString(),
+                            0,
+                            "the log is missing, and the state has diverged")
+                    .asException();
+        }
         if (known.isPresent()) {
             throw known.get().asException();
         }
@@ -53,7 +61,14 @@ final class NodeHost implements ReplicaStart.Host<Node> {
                 config,
                 new Container(
                         config, List.of(scheduler, repair, repair.probes(), parts, disk, opening)),
-                lost.filter(folder -> !folder.hasAskedPeers()).isPresent());
+                opening::mayRejoinLater);
+    }
+
+    /** Neither a rebuild nor a repair helps such a node, but a rejoin does. */
+    private boolean isDivergedWithoutLog() {
+        return config.keepsLog()
+                && new NodeFolder(config.dataDirectory()).lacksLog()
+                && new DivergenceMark(config.dataDirectory()).read().isPresent();
     }
 
     @Override
@@ -63,7 +78,7 @@ final class NodeHost implements ReplicaStart.Host<Node> {
 
     @Override
     public Optional<CompletionStage<?>> repair(ConsensusError.Corrupt damage) {
-        if (!NodeRepair.isOn(config)) {
+        if (!NodeRepair.isOn(config) || isDivergedWithoutLog()) {
             return Optional.empty();
         }
         repair.repair(damage);
@@ -72,6 +87,6 @@ final class NodeHost implements ReplicaStart.Host<Node> {
 
     @Override
     public Optional<RejoinHost> rejoinHost() {
-        return lost.map(folder -> folder);
+        return lost;
     }
 }

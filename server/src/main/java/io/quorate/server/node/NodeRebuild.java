@@ -42,12 +42,10 @@ final class NodeRebuild {
     /** See {@link Node#rebuild}. */
     long run() {
         new NodeRepair(config, parts).repairBeforeRebuild();
-        EngineTrial.Found log =
-                parts.readLog()
-                        .filter(found -> found.history().isPresent())
-                        .orElseThrow(this::noLog);
+        EngineTrial.Found log = parts.readLog().orElseThrow(this::noLog);
         try {
-            return fetch(log).orElseThrow(this::noState);
+            return (log.history().isPresent() ? fetch(log) : fetchAtClientPorts(log))
+                    .orElseThrow(this::noState);
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "node " + config.self() + " could not be rebuilt: " + e.getMessage(), e);
@@ -70,9 +68,7 @@ final class NodeRebuild {
             if (state.isPresent()) {
                 position = OptionalLong.of(begin(store, state.get()));
             } else if (copy.hasMetSilentPeer()) {
-                position =
-                        new OldPeers(config, log.history().orElseThrow(), log.members())
-                                .fetchState(rebuild, problems::add);
+                position = fetchAtClientPorts(log);
             }
         }
         if (position.isPresent()) {
@@ -80,6 +76,12 @@ final class NodeRebuild {
             DurableFiles.deleteTree(context.directory());
         }
         return position;
+    }
+
+    /** For peers up to 0.5.0, and for a log from before 0.4.0, which names no history. */
+    private OptionalLong fetchAtClientPorts(EngineTrial.Found log) throws IOException {
+        return new OldPeers(config, log.history(), log.members())
+                .fetchState(rebuild, problems::add);
     }
 
     private StorageContext downloadContext(String engine) {

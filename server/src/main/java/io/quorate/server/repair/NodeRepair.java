@@ -15,11 +15,11 @@ import io.quorate.runtime.repair.RepairableGroup;
 import io.quorate.runtime.start.ReplicaStart;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.NodeFolder;
 import io.quorate.server.config.Part;
 import io.quorate.server.digest.Rebuild;
 import io.quorate.server.http.RepairProbes;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -106,9 +106,7 @@ public final class NodeRepair {
      * this order, that state is not older than a snapshot that the repair has fetched.
      */
     public void repairBeforeRebuild() {
-        if (!isOn(config)
-                || !Files.isDirectory(
-                        config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER))) {
+        if (!isOn(config) || !new NodeFolder(config.dataDirectory()).hasLog()) {
             return;
         }
         try {

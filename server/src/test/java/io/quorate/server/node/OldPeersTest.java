@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
+import io.quorate.api.Providers;
+import io.quorate.api.StorageProvider;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.server.config.NodeConfig;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -44,8 +47,12 @@ class OldPeersTest {
             NodeConfig config = nodes.config(3);
             OldPeers own =
                     new OldPeers(
-                            config, client.status(false).join().getHistory(), config.members());
-            OldPeers foreign = new OldPeers(config, UUID.randomUUID().toString(), config.members());
+                            config,
+                            Optional.of(client.status(false).join().getHistory()),
+                            config.members());
+            OldPeers foreign =
+                    new OldPeers(
+                            config, Optional.of(UUID.randomUUID().toString()), config.members());
             Rebuild rebuild = new Rebuild(config.dataDirectory());
             LostFolder folder = new LostFolder(new NodeParts(config), new RepairProbes(config));
             List<String> problems = new ArrayList<>();
@@ -62,6 +69,27 @@ class OldPeersTest {
             assertThat(config.dataDirectory().resolve("set-aside-1/consensus")).isDirectory();
             nodes.start(3);
             nodes.awaitApplied(3, client.put("default", KEY, KEY).join());
+        }
+    }
+
+    @Test
+    void aLogWithoutAHistoryIsRebuilt(@TempDir Path directory) throws IOException {
+        try (TestNodes nodes =
+                        TestNodes.ledByFirst(
+                                directory,
+                                3,
+                                "consensus.engine=raft",
+                                "consensus.storage=wal",
+                                "server.admin=local");
+                KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
+            client.now().put("default", KEY, KEY);
+            nodes.stop(3);
+            NodeConfig config = nodes.config(3);
+            StorageProvider wal = Providers.storages().named("wal");
+            wal.destroy(config.storageContext("raft"));
+            wal.open(config.storageContext("raft")).close();
+
+            assertThat(Node.rebuild(config)).isPositive();
         }
     }
 }

@@ -68,7 +68,7 @@ class RejoinSimulationTest {
                         in(
                                         "rejoin/Rejoin",
                                         "a storage counts as a replacement before it is complete")
-                                .was("Loss.record(Optional.of(point), storage);")
+                                .was("Loss.record(point, storage);")
                                 .is(
                                         "io.quorate.runtime.host.Incarnations.replaceAt(point.snapshot().position(), storage, 0);"),
                         "has forgotten its votes, but begins as a voter"),

@@ -8,7 +8,7 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.runtime.generation.EngineChange;
-import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.group.Group;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
@@ -119,8 +119,10 @@ final class ReplicaClient {
             readStale();
         } else if (drawn < 39) {
             group.engine().snapshot();
-        } else if (plan.number != 0 && group.engine() instanceof SwitchableEngine engine) {
-            engine.changeEngine(
+        } else if (plan.number != 0) {
+            Group.of(group)
+                    .switchable()
+                    .changeEngine(
                             EngineChange.to(
                                     GroupWorld.ENGINES.get(
                                             random.below(GroupWorld.ENGINES.size()))))

@@ -7,6 +7,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.runtime.generation.ChangeStep;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.group.Group;
 import io.quorate.runtime.node.GroupNode;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
@@ -90,7 +91,8 @@ final class ReplicaKeeper {
     }
 
     private void noteGeneration(GroupPlan plan, ReplicaRuntime.Group group) {
-        if (group.engine() instanceof SwitchableEngine engine && engine.step() == ChangeStep.NONE) {
+        SwitchableEngine engine = Group.of(group).switchable();
+        if (engine.step() == ChangeStep.NONE) {
             engine.generation().ifPresent(now -> plan.generations.put(host.id(), now.number()));
         }
     }
