@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
  *     many of the timers that fired there
  */
 public record FeedPlace(Position position, int timers) {
-    /** The place before the first event, in every group. */
+    /**
+     * The place before the first event, in every group. A state on disk may begin with data that
+     * are in no event, so there it ends a feed with a {@link PlaceGoneException}.
+     */
     public static final FeedPlace START = after(Position.START);
 
     private static final int TIMERS_MAX = 999_999_999;

@@ -138,7 +138,7 @@ public final class Replica implements AutoCloseable {
     /**
      * As {@link #submit(Bytes)}, and also returns the command's position, for {@link #readAt} at
      * any replica. It completes only once this replica has applied the command too, so at a
-     * follower a little later than {@code submit}.
+     * follower later than {@code submit}, by as much as that follower lags.
      */
     public CompletionStage<Positioned<Bytes>> submitWithPosition(Bytes command) {
         return callbacks.forCall().deliver(submitCheckedWithPosition(null, command));
@@ -322,7 +322,8 @@ public final class Replica implements AutoCloseable {
      * methods run on a callback thread, and may block; a slow one holds up nobody. The feed never
      * completes, and never skips an event. It ends with a {@link PlaceGoneException} if this
      * replica does not hold the next event, and with a {@link ConsensusException} if the replica
-     * stops or is removed, or refuses the place as {@link #readAt} does.
+     * stops or is removed, or refuses the place as {@link #readAt} does. A subscriber that throws
+     * is cancelled, and gets no further signal. A state on disk refuses {@link FeedPlace#START}.
      */
     public Flow.Publisher<FeedEvent<Bytes, Bytes>> feed(FeedPlace after) {
         Objects.requireNonNull(after, "after");

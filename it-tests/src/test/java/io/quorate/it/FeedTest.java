@@ -32,9 +32,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -172,6 +177,77 @@ class FeedTest {
                                                         .collect(Collectors.joining()))
                                 .isEqualTo(last.value());
                     });
+        }
+    }
+
+    @Test
+    void aFounderWithDataServesNoFeedThatLacksThem() throws Exception {
+        DiskLetters kind = DiskLetters.PLAIN;
+        try (DiskGroup group =
+                new DiskGroup(folder, "raft", false, database -> withFeed(kind, database))) {
+            kind.create(group.database(1), "old");
+            group.start(1, group.members.subList(0, 1));
+            Replica replica = group.replica(1);
+            Position position = join(replica.submitWithPosition(Bytes.utf8("a"))).position();
+
+            PlaceGoneException gone =
+                    (PlaceGoneException)
+                            FeedReader.of(replica.feed(FeedPlace.START)).awaitFailure();
+
+            assertThat(FeedReader.of(replica.feed(gone.oldest())).upTo(position)).hasSize(1);
+        }
+    }
+
+    @Test
+    void aFollowerThatLagsSendsAnAnsweredCommandOnceAndCompletesItAfterItsCommit()
+            throws Exception {
+        CompletableFuture<Boolean> commits = new CompletableFuture<>();
+        CompletableFuture<Boolean> release = new CompletableFuture<>();
+        AtomicBoolean isSlow = new AtomicBoolean();
+        class Slow extends PlainLetters {
+            private final boolean isThird;
+
+            Slow(Path database, boolean isThird) throws IOException {
+                super(database);
+                this.isThird = isThird;
+            }
+
+            @Override
+            public void commit(long position, Map<Bytes, Optional<Bytes>> rows) {
+                if (isThird && isSlow.get()) {
+                    commits.complete(true);
+                    release.join();
+                }
+                super.commit(position, rows);
+            }
+        }
+        AtomicInteger opened = new AtomicInteger();
+        try (DiskGroup group =
+                new DiskGroup(
+                        folder,
+                        "raft",
+                        false,
+                        database -> new Slow(database, opened.incrementAndGet() == 3))) {
+            group.start(1, 2);
+            group.submit(1, "a");
+            group.start(3);
+            Replica follower = group.replica(3);
+            join(follower.submitWithPosition(Bytes.utf8("b")));
+            isSlow.set(true);
+            CompletableFuture<Positioned<Bytes>> written =
+                    follower.submitWithPosition(Bytes.utf8("c")).toCompletableFuture();
+            long last;
+            try {
+                commits.join();
+                // Far longer than an outcome may be late.
+                assertThatThrownBy(() -> written.get(1_500, TimeUnit.MILLISECONDS))
+                        .isInstanceOf(TimeoutException.class);
+                last = join(group.replica(1).readWithPosition(() -> true)).position().index();
+            } finally {
+                release.complete(true);
+            }
+
+            assertThat(written.join().position().index()).isEqualTo(last);
         }
     }
 

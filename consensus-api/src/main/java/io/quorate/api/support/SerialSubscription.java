@@ -26,6 +26,9 @@ public abstract class SerialSubscription<T> implements Flow.Subscription {
     private final AtomicLong demand = new AtomicLong();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
+    /** The error that follows the items which can be handed out at once. */
+    private volatile @Nullable Throwable ending;
+
     /** Null once the subscription has ended. */
     private volatile Flow.@Nullable Subscriber<? super T> subscriber;
 
@@ -75,6 +78,14 @@ public abstract class SerialSubscription<T> implements Flow.Subscription {
         wake();
     }
 
+    /** As {@link #end}, but only once there is no next item, or no demand for it. */
+    public final void endAfterItems(Throwable error) {
+        if (ending == null) {
+            ending = error;
+        }
+        wake();
+    }
+
     /** Called when there may be a next item. */
     public final void onNews() {
         if (demand.get() > 0) {
@@ -116,11 +127,16 @@ public abstract class SerialSubscription<T> implements Flow.Subscription {
             target.onSubscribe(this);
             return true;
         }
+        // Read first, since the last items may arrive just before it.
+        Throwable last = ending;
         T next = failure.get() == null && demand.get() > 0 ? next() : null;
         if (next != null) {
             demand.decrementAndGet();
             target.onNext(next);
             return true;
+        }
+        if (last != null) {
+            failure.compareAndSet(null, last);
         }
         Throwable error = failure.get();
         if (error != null) {

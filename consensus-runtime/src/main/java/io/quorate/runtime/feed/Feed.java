@@ -10,21 +10,27 @@ import io.quorate.api.FeedPlace;
 import io.quorate.api.FeedSource;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
+import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.position.ReplicaPositions;
+import io.quorate.runtime.support.Attempt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The feed of one replica. The apply thread records the events of a batch, and they reach the
  * readers once queries can see that batch. It never waits for a reader. Any thread may subscribe.
  */
 public final class Feed implements ReplicaPositions.Listener {
+    private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
+
     private static final ConsensusError NO_FEED =
             new ConsensusError.Invalid(
                     "this replica keeps no feed; let its state machine implement FeedSource");
@@ -36,6 +42,12 @@ public final class Feed implements ReplicaPositions.Listener {
 
     private final FeedRing ring;
     private final Set<FeedSubscription> subscriptions = new CopyOnWriteArraySet<>();
+
+    /** Wakes the readers, so that their number costs the apply thread nothing. */
+    private volatile Executor waker = Runnable::run;
+
+    private final AtomicBoolean isWakeQueued = new AtomicBoolean();
+    private volatile boolean mayHaveInitialData;
 
     /** The events of the batch that is being applied. Apply thread only. */
     private final List<Entry> batch = new ArrayList<>();
@@ -60,6 +72,23 @@ public final class Feed implements ReplicaPositions.Listener {
                     .asException();
         }
         return new Feed(bytesMax, state instanceof AbstractTypedStateMachine<?, ?>);
+    }
+
+    /** Takes its share of the process's heap until {@link #close}, unless it is simulated. */
+    public void start(Lanes lanes) {
+        waker = lanes::loop;
+        if (isKept && lanes.hasThreads()) {
+            FeedHeap.OF_PROCESS.add(ring);
+        }
+    }
+
+    public void close() {
+        FeedHeap.OF_PROCESS.remove(ring);
+    }
+
+    /** Refuses {@link FeedPlace#START}, since the state may begin with data that no event has. */
+    public void onInitialData() {
+        mayHaveInitialData = true;
     }
 
     // ---- the apply thread ----
@@ -97,7 +126,7 @@ public final class Feed implements ReplicaPositions.Listener {
         if (isKept) {
             ring.append(batch, index);
             batch.clear();
-            subscriptions.forEach(FeedSubscription::onNews);
+            wakeReaders();
         }
     }
 
@@ -105,37 +134,53 @@ public final class Feed implements ReplicaPositions.Listener {
     public void onRestored(long index) {
         ring.restartAt(index);
         batch.clear();
-        subscriptions.forEach(FeedSubscription::onNews);
+        wakeReaders();
+    }
+
+    private void wakeReaders() {
+        if (!subscriptions.isEmpty() && !isWakeQueued.getAndSet(true)) {
+            waker.execute(
+                    () -> {
+                        isWakeQueued.set(false);
+                        tellAll(FeedSubscription::onNews);
+                    });
+        }
     }
 
     // ---- any thread ----
+
+    /** If no thread can be started for a reader, its task stays queued for the next free one. */
+    private void tellAll(Consumer<FeedSubscription> news) {
+        for (FeedSubscription subscription : subscriptions) {
+            Attempt.run(
+                    () -> news.accept(subscription),
+                    failure ->
+                            LOG.warn("a subscriber of the feed must wait for a thread", failure));
+        }
+    }
 
     /**
      * Adds a reader.
      *
      * @param executor runs the subscriber's code
-     * @param refusal why the replica serves no reader now, or null. It is asked once the reader is
-     *     known to {@link #endAll}
      */
     public void subscribe(
             FeedPlace after,
             Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber,
             Executor executor,
-            ReplicaRuntime.Positions positions,
-            Supplier<@Nullable ConsensusError> refusal) {
+            ReplicaRuntime.Positions positions) {
         FeedSubscription subscription =
                 new FeedSubscription(ring, positions, subscriber, executor, subscriptions::remove);
         subscriptions.add(subscription);
-        ConsensusError error = isKept ? refusal.get() : NO_FEED;
-        if (error == null) {
-            subscription.start(after);
+        if (isKept) {
+            subscription.start(after, !(mayHaveInitialData && after.equals(FeedPlace.START)));
         } else {
-            subscription.end(error.asException());
+            subscription.end(NO_FEED.asException());
         }
     }
 
-    /** Ends the present subscriptions. */
+    /** Ends the present subscriptions, after the events that their readers go on requesting. */
     public void endAll(ConsensusError error) {
-        subscriptions.forEach(subscription -> subscription.end(error.asException()));
+        tellAll(subscription -> subscription.endAfterItems(error.asException()));
     }
 }

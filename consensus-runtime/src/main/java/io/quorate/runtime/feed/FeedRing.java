@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The latest events of a replica, up to a number of bytes. Thread-safe.
  *
- * <p>Invariant: it holds every event after {@link #floor} up to {@link #end}, in order.
+ * <p>Invariant: it holds every event after the floor up to {@link #end}, in order.
  */
 final class FeedRing {
     private static final int CELLS_MIN = 16;
     private static final int CELLS_MAX = 1 << 30;
 
-    private final long bytesMax;
+    private final long askedBytes;
+    private long bytesMax;
 
     /** Its length is a power of two. */
     private @Nullable Entry[] cells = new Entry[CELLS_MIN];
@@ -30,7 +31,21 @@ final class FeedRing {
     private long end;
 
     FeedRing(long bytesMax) {
+        this.askedBytes = bytesMax;
         this.bytesMax = bytesMax;
+    }
+
+    long askedBytes() {
+        return askedBytes;
+    }
+
+    synchronized void resize(long newBytesMax) {
+        bytesMax = newBytesMax;
+        trim();
+    }
+
+    synchronized Entry floor() {
+        return floor;
     }
 
     /** Adds all events after the end, up to and including those at {@code index}. */
@@ -42,9 +57,7 @@ final class FeedRing {
                 index);
         for (Entry event : events) {
             add(event);
-            while (bytes > bytesMax || count == CELLS_MAX) {
-                dropOldest();
-            }
+            trim();
         }
         end = Math.max(end, index);
     }
@@ -60,6 +73,12 @@ final class FeedRing {
         }
         cells[cellOf(count++)] = event;
         bytes += event.heapBytes();
+    }
+
+    private void trim() {
+        while (bytes > bytesMax || count == CELLS_MAX) {
+            dropOldest();
+        }
     }
 
     private void dropOldest() {

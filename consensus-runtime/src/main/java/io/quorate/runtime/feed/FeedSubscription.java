@@ -44,24 +44,33 @@ final class FeedSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes>>
         this.onEnd = onEnd;
     }
 
-    void start(FeedPlace after) {
-        checkHistory(after);
+    /**
+     * @param isKept false if more than events lies after this place
+     */
+    void start(FeedPlace after, boolean isKept) {
+        checkHistory(after, isKept);
         wake();
     }
 
     /** A replica that has yet to learn its history keeps the reader waiting, like one that lags. */
-    private void checkHistory(FeedPlace after) {
+    private void checkHistory(FeedPlace after, boolean isKept) {
         positions
                 .await(new Position(after.position().history(), 0))
                 .thenAccept(
                         result -> {
                             if (!(result instanceof ReadResult.Refused refused)) {
-                                place = Entry.at(after);
-                                wake();
+                                if (isKept) {
+                                    place = Entry.at(after);
+                                    wake();
+                                } else {
+                                    end(
+                                            new PlaceGoneException(
+                                                    after, ring.floor().place(positions::at)));
+                                }
                             } else if (!(refused.error() instanceof ConsensusError.Timeout)) {
                                 end(refused.error().asException());
                             } else if (!hasEnded()) {
-                                checkHistory(after);
+                                checkHistory(after, isKept);
                             }
                         });
     }

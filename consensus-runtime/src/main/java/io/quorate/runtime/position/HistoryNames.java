@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * history. Thread-safe.
  *
  * <p>Nodes that found a history at the same time know it by different IDs until they meet. So a
- * replica gives out the ID that it has now, and accepts every one that the history may have had.
+ * replica gives out the ID that it has now, and accepts every one that it has heard of.
  */
 public final class HistoryNames {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(1);

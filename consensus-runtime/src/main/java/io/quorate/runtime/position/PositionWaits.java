@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The reads that wait until this replica has applied a position, and knows that it is one of its
  * own history. It asks neither the engine nor a peer. Thread-safe.
  */
-final class PositionWaits {
+final class PositionWaits implements ReplicaPositions.Listener {
     /** How often the deadlines and the history are checked, while a read waits. */
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -43,6 +43,7 @@ final class PositionWaits {
     private long lastNumber;
     private boolean isTicking;
     private @Nullable ConsensusError failure;
+    private @Nullable ConsensusError suspension;
 
     PositionWaits(HistoryNames history, Lanes lanes, Duration timeout, int countMax) {
         this.history = history;
@@ -71,8 +72,9 @@ final class PositionWaits {
 
     /** Null while the read must wait. */
     private @Nullable ReadResult resultFor(Position position) {
-        if (failure != null) {
-            return new ReadResult.Refused(failure);
+        ConsensusError refusal = failure == null ? suspension : failure;
+        if (refusal != null) {
+            return new ReadResult.Refused(refusal);
         }
         if (!history.isKnown()) {
             return null;
@@ -84,7 +86,13 @@ final class PositionWaits {
         return position.index() <= applied ? ReadResult.Ready.at(applied) : null;
     }
 
-    void onApplied(long index) {
+    @Override
+    public void onRestored(long index) {
+        onApplied(index);
+    }
+
+    @Override
+    public void onApplied(long index) {
         synchronized (this) {
             applied = Math.max(applied, index);
             if (waits.isEmpty() || waits.first().position.index() > index) {
@@ -134,6 +142,13 @@ final class PositionWaits {
         return result == null && (wait.result.isDone() || nowNanos - wait.deadlineNanos >= 0)
                 ? new ReadResult.Refused(new ConsensusError.Timeout(timeout))
                 : result;
+    }
+
+    void suspend(@Nullable ConsensusError why) {
+        synchronized (this) {
+            suspension = why;
+        }
+        endUpTo(Long.MAX_VALUE);
     }
 
     /** Refuses the waiting reads and all later ones. */

@@ -10,10 +10,12 @@ import io.quorate.api.StateMachine;
 import io.quorate.runtime.host.HostedEngine;
 import io.quorate.runtime.host.Lanes;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Names the positions of one replica's state, and lets reads wait for them. Thread-safe. */
@@ -42,26 +44,13 @@ public final class ReplicaPositions implements ReplicaRuntime.Positions {
             Lanes lanes,
             Duration timeout,
             int waitsMax,
-            Listener listener) {
-        PositionWaits created = new PositionWaits(history, lanes, timeout, waitsMax);
-        Listener both =
-                new Listener() {
-                    @Override
-                    public void onApplied(long index) {
-                        listener.onApplied(index);
-                        created.onApplied(index);
-                    }
-
-                    @Override
-                    public void onRestored(long index) {
-                        listener.onRestored(index);
-                        created.onApplied(index);
-                    }
-                };
+            Listener... listeners) {
         this.history = history;
-        this.waits = created;
-        this.state = new TrackedStateMachine(state, both);
-        both.onRestored(state.lastApplied());
+        this.waits = new PositionWaits(history, lanes, timeout, waitsMax);
+        List<Listener> all = Stream.concat(Stream.of(listeners), Stream.of(waits)).toList();
+        this.state = new TrackedStateMachine(state, all);
+        long first = state.lastApplied();
+        all.forEach(listener -> listener.onRestored(first));
     }
 
     public void start(ConsensusEngine engine) {
@@ -99,6 +88,11 @@ public final class ReplicaPositions implements ReplicaRuntime.Positions {
     public <T extends @Nullable Object> CompletionStage<Positioned<T>> query(
             Supplier<T> query, Executor executor) {
         return state.query(index -> new Positioned<>(query.get(), at(index)), executor);
+    }
+
+    /** Refuses the waiting reads, and later ones until it is called with null. */
+    public void suspend(@Nullable ConsensusError why) {
+        waits.suspend(why);
     }
 
     /** Refuses the waiting reads and all later ones. */

@@ -20,7 +20,7 @@ import java.util.function.LongFunction;
  */
 final class TrackedStateMachine implements StateMachine {
     private final StateMachine state;
-    private final ReplicaPositions.Listener listener;
+    private final List<ReplicaPositions.Listener> listeners;
     private final StateLock lock = new StateLock();
 
     // The following fields are guarded by the lock.
@@ -29,9 +29,9 @@ final class TrackedStateMachine implements StateMachine {
     /** Whether a change has failed, so that the state may lie between two positions. */
     private boolean isBroken;
 
-    TrackedStateMachine(StateMachine state, ReplicaPositions.Listener listener) {
+    TrackedStateMachine(StateMachine state, List<ReplicaPositions.Listener> listeners) {
         this.state = state;
-        this.listener = listener;
+        this.listeners = listeners;
         this.position = state.lastApplied();
     }
 
@@ -66,7 +66,7 @@ final class TrackedStateMachine implements StateMachine {
         } finally {
             lock.unlock();
         }
-        listener.onApplied(last);
+        listeners.forEach(listener -> listener.onApplied(last));
         return results;
     }
 
@@ -79,7 +79,7 @@ final class TrackedStateMachine implements StateMachine {
         } finally {
             lock.unlock();
         }
-        listener.onApplied(skipped);
+        listeners.forEach(listener -> listener.onApplied(skipped));
     }
 
     @Override
@@ -96,13 +96,26 @@ final class TrackedStateMachine implements StateMachine {
     public void restore(long restored, InputStream in) throws IOException {
         lock.lock();
         try {
-            state.restore(restored, in);
+            restoreOrBreak(restored, in);
             isBroken = false;
             position = restored;
         } finally {
             lock.unlock();
         }
-        listener.onRestored(restored);
+        listeners.forEach(listener -> listener.onRestored(restored));
+    }
+
+    /** The sessions can still refuse a snapshot after the application has restored it. */
+    private void restoreOrBreak(long restored, InputStream in) throws IOException {
+        long before = state.lastApplied();
+        boolean wasBroken = isBroken;
+        isBroken = true;
+        try {
+            state.restore(restored, in);
+        } catch (IOException | RuntimeException e) {
+            isBroken = wasBroken || state.lastApplied() != before;
+            throw e;
+        }
     }
 
     @Override

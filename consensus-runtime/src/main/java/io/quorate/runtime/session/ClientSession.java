@@ -107,7 +107,7 @@ final class ClientSession {
         }
         sent = Math.max(sent, acknowledged());
         while (sent < last) {
-            Submission next = inFlight.get(sent + 1);
+            Submission next = unanswered(sent + 1);
             if (next != null
                     && (next.isOver(view.atNanos())
                             || !next.retry().isDue(view.leader(), view.atNanos()))) {
@@ -121,13 +121,21 @@ final class ClientSession {
         return 0;
     }
 
+    private @Nullable Submission unanswered(long sequence) {
+        Submission submission = inFlight.get(sequence);
+        return submission == null || submission.isAnswered() ? null : submission;
+    }
+
     /** Schedules another attempt for a command that was refused or lost. */
     void retry(long sequence, long nowNanos) {
-        Submission failed = inFlight.get(sequence);
-        if (failed != null && failed.retry().isAwaited()) {
-            failed.setRetry(failed.retry().refused(nowNanos));
-            sent = Math.min(sent, sequence - 1);
+        Submission failed = unanswered(sequence);
+        if (failed == null) {
+            return;
         }
+        if (failed.retry().isAwaited()) {
+            failed.setRetry(failed.retry().refused(nowNanos));
+        }
+        sent = Math.min(sent, sequence - 1);
     }
 
     /**
@@ -137,7 +145,7 @@ final class ClientSession {
     void retryUpTo(long sequence, long nowNanos) {
         long floor = sequence <= sent ? acknowledged() : sent;
         for (long each = sequence; each > floor; each--) {
-            Submission earlier = inFlight.get(each);
+            Submission earlier = unanswered(each);
             if (earlier != null && !earlier.retry().isAwaited()) {
                 return;
             }

@@ -72,6 +72,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     private final Lanes lanes;
     private final ForwardLink link;
 
+    private final OwnCommands own;
     private final Deduplicator deduplicator;
     private final PeerClocks clocks;
     private final ReplicaPositions positions;
@@ -140,7 +141,8 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         this.lanes = lanes;
         this.link = linkOf(context);
         PositionMarker firstBlank = PositionMarker.firstBlank(context);
-        this.deduplicator = new Deduplicator(state, rows, this::onApplied, firstBlank::set);
+        this.own = new OwnCommands(link, lanes);
+        this.deduplicator = new Deduplicator(state, rows, own, firstBlank::set);
         if (!lanes.hasThreads()) {
             deduplicator.keys().heap().detach();
         }
@@ -175,7 +177,11 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         lanes,
                         limits.timeout(),
                         context.limits().pendingReadsMax(),
-                        deduplicator.context().feed());
+                        deduplicator.context().feed(),
+                        own);
+        if (!owner.equals(DatabaseOwner.NONE)) {
+            deduplicator.context().feed().onInitialData();
+        }
 
         if (applied > 0) {
             deduplicator.onPlainCommands();
@@ -319,7 +325,9 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                 (result, failure) -> result instanceof ProposalResult.Decided),
                         reads,
                         versioning);
+        own.start(running().submitter);
         positions.start(engine);
+        deduplicator.context().feed().start(lanes);
         link.listen(this::onRun);
         engine.addListener(
                 event -> {
@@ -367,20 +375,6 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                 }
                 running().versioning.onReading(isRequest);
             }
-        }
-    }
-
-    /**
-     * Called when this node has applied a submitted command. The outcome normally comes from the
-     * leader, but a large one may exceed the leader's payload limit. In that case, this completes
-     * the command with the outcome from this node's own state machine.
-     */
-    private void onApplied(long session, long sequence, Bytes outcome, long position) {
-        Running started = running;
-        if (started != null
-                && (started.submitter.onApplied(session, sequence, outcome, position)
-                        || !link.isSentByAll(outcome))) {
-            lanes.loop(() -> started.submitter.onOutcomes(Run.of(session, sequence, outcome)));
         }
     }
 
@@ -579,10 +573,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
             FeedPlace after,
             Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber,
             Executor executor) {
-        deduplicator
-                .context()
-                .feed()
-                .subscribe(after, subscriber, executor, positions, () -> suspension);
+        deduplicator.context().feed().subscribe(after, subscriber, executor, positions);
     }
 
     @Override
@@ -641,6 +632,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         suspension = why;
         running().submitter.giveUp(why);
         withAttempts(attempts -> attempts.giveUp(why));
+        positions.suspend(why);
         deduplicator.context().feed().endAll(why);
     }
 
@@ -651,6 +643,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
      */
     public void resume() {
         suspension = null;
+        positions.suspend(null);
     }
 
     private void refuseAll(ConsensusError error) {
@@ -676,6 +669,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
             refuseAll(new ConsensusError.Closed());
         }
         deduplicator.keys().heap().detach();
+        deduplicator.context().feed().close();
         lanes.close();
     }
 

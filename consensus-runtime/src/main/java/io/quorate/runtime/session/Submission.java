@@ -3,6 +3,7 @@ package io.quorate.runtime.session;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.NodeId;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadResult;
@@ -27,6 +28,9 @@ final class Submission {
     private volatile long position;
 
     private boolean isAnswered;
+
+    /** Whether a snapshot has replaced this replica's state since the last attempt. */
+    private boolean mayBeInSnapshot;
 
     Submission(SessionCommand.@Nullable Key key, Bytes command, int requiredVersion) {
         this.requiredVersion = requiredVersion;
@@ -94,6 +98,14 @@ final class Submission {
 
     void setRetry(RetryTimer retry) {
         this.retry = retry;
+        if (retry.isAwaited()) {
+            mayBeInSnapshot = false;
+        }
+    }
+
+    /** As {@link RetryTimer#wasLate}. */
+    boolean wasLate(NodeId leader, long atNanos) {
+        return !isAnswered && retry.wasLate(leader, atNanos);
     }
 
     /** Whether it waits for a {@link VersionCheck}. It keeps its place in the order meanwhile. */
@@ -122,13 +134,25 @@ final class Submission {
         position = applied;
     }
 
-    /** Whether the leader has reported a result while the position was missing. */
+    /**
+     * Whether it has taken effect, and only waits for this replica to apply it. It is not sent
+     * then.
+     */
     boolean isAnswered() {
         return isAnswered;
     }
 
-    void onAnswered() {
-        isAnswered = true;
+    /**
+     * Notes that it has taken effect. Returns whether this replica will come to apply that copy.
+     */
+    boolean onAnswered() {
+        isAnswered = isAnswered || !mayBeInSnapshot;
+        return isAnswered;
+    }
+
+    void onRestored() {
+        isAnswered = false;
+        mayBeInSnapshot = true;
     }
 
     long deadlineNanos() {
@@ -160,6 +184,10 @@ final class Submission {
     void timeOut(Duration timeout, String reason) {
         result.completeExceptionally(
                 new ConsensusException(
-                        new ConsensusError.Timeout(timeout), new IllegalStateException(reason)));
+                        new ConsensusError.Timeout(timeout),
+                        new IllegalStateException(
+                                isAnswered
+                                        ? "the command has taken effect, but this replica has not applied it yet"
+                                        : reason)));
     }
 }

@@ -331,36 +331,55 @@ final class Submitter {
         actions.forEach(Runnable::run);
     }
 
+    /** Whether {@link #onApplied} may need the commands of this session. */
+    boolean needsPositions(long sessionId) {
+        return sessionId == positionedSession;
+    }
+
     /**
      * Gives a command that needs its position the one at which this replica has applied it.
-     * Outcomes carry none, so this works with a leader of any release. If a snapshot has covered
-     * the command instead, it is sent again as if its outcome were lost, and gets the position of
-     * that copy.
+     * Outcomes carry none, so this works with a leader of any release.
      *
      * @return whether the leader has already answered, so that the caller must pass on the outcome
      */
-    boolean onApplied(long sessionId, long sequence, Bytes outcome, long position) {
-        if (sessionId != positionedSession) {
+    synchronized boolean onApplied(long sessionId, long sequence, Bytes outcome, long position) {
+        Submission submission =
+                session == null || session.id() != sessionId ? null : session.get(sequence);
+        if (submission == null
+                || !submission.lacksPosition()
+                || Outcome.decode(outcome).kind() != Outcome.Kind.APPLIED) {
             return false;
         }
-        synchronized (this) {
-            Submission submission =
-                    session == null || session.id() != sessionId ? null : session.get(sequence);
-            if (submission == null
-                    || !submission.lacksPosition()
-                    || Outcome.decode(outcome).kind() != Outcome.Kind.APPLIED) {
-                return false;
-            }
-            submission.setPosition(position);
-            return submission.isAnswered();
+        submission.setPosition(position);
+        return submission.isAnswered();
+    }
+
+    /**
+     * A snapshot may cover commands that need their positions. Each is sent again once it has taken
+     * effect, and gets the position of that copy.
+     */
+    synchronized void onRestored() {
+        ClientSession open = session;
+        if (open == null) {
+            return;
         }
+        open.forEach(
+                (submission, sequence) -> {
+                    if (submission.lacksPosition()) {
+                        boolean wasAnswered = submission.isAnswered();
+                        submission.onRestored();
+                        if (wasAnswered) {
+                            open.retry(sequence, lanes.nanoTime());
+                        }
+                    }
+                });
     }
 
     /** Schedules the commands that were late when a probe was sent, and that it has overtaken. */
     private static void retryLost(ClientSession open, long probedNanos, Route.View view) {
         open.forEach(
                 (submission, sequence) -> {
-                    if (submission.retry().wasLate(view.leader(), probedNanos)) {
+                    if (submission.wasLate(view.leader(), probedNanos)) {
                         open.retry(sequence, view.atNanos());
                     }
                 });
@@ -395,7 +414,9 @@ final class Submitter {
             }
             Outcome outcome = Outcome.decode(outcomes.bodies().get(i));
             if (outcome.kind() == Outcome.Kind.APPLIED && submission.lacksPosition()) {
-                submission.onAnswered();
+                if (!submission.onAnswered()) {
+                    open.retry(sequence, view.atNanos());
+                }
                 continue;
             }
             switch (outcome.kind()) {
@@ -513,7 +534,7 @@ final class Submitter {
             if (submission.isOver(view.atNanos())) {
                 open.remove(sequence);
                 timeOut(submission, view, actions);
-            } else if (late == null && submission.retry().wasLate(view.leader(), view.atNanos())) {
+            } else if (late == null && submission.wasLate(view.leader(), view.atNanos())) {
                 late = submission.retry();
             }
         }

@@ -7,7 +7,7 @@
  * <ul>
  *   <li>Sending: {@code Submitter} sends each {@code Submission} within a {@code ClientSession},
  *       over the {@code Route} to the leader's {@code SessionProposer}. {@code RetryTimer} decides
- *       when to retry.
+ *       when to retry, and {@code OwnCommands} reports the commands that this replica applies.
  *   <li>Applying: {@code Deduplicator} lets each {@code SessionCommand} take effect once, and
  *       {@code IdempotencyKeys} remembers the callers' own keys. {@code MemorySessions} and {@code
  *       DurableSessions} store both with the state, as {@code SessionRows}.

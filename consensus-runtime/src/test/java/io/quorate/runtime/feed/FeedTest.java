@@ -1,6 +1,7 @@
 package io.quorate.runtime.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
@@ -15,6 +16,8 @@ import io.quorate.runtime.host.ManualLanes;
 import io.quorate.runtime.position.HistoryNames;
 import io.quorate.runtime.position.ReplicaPositions;
 import io.quorate.runtime.support.StateWithCommands;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -22,7 +25,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** The feed and the waits for positions, step by step. */
@@ -35,9 +40,11 @@ class FeedTest {
     private final List<String> ids = new ArrayList<>(List.of("own"));
     private final ManualLanes lanes = new ManualLanes();
     private final Feed feed = new Feed(3 * EVENT_BYTES, false);
+    private final StateWithCommands.Writer state =
+            new StateWithCommands.Writer(OutputStream.nullOutputStream());
     private final ReplicaPositions positions =
             new ReplicaPositions(
-                    new StateWithCommands.Writer(OutputStream.nullOutputStream()),
+                    state,
                     new HistoryNames(() -> List.copyOf(ids), lanes::nanoTime),
                     lanes,
                     TIMEOUT,
@@ -55,7 +62,7 @@ class FeedTest {
     }
 
     private Reader follow(FeedPlace after, Reader reader) {
-        feed.subscribe(after, reader, reader.tasks::add, positions, () -> null);
+        feed.subscribe(after, reader, reader.tasks::add, positions);
         reader.signals();
         return reader;
     }
@@ -245,6 +252,102 @@ class FeedTest {
 
         positions.fail(new ConsensusError.Closed());
         assertThat(refusalOf(last)).isEqualTo(new ConsensusError.Closed());
+    }
+
+    @Test
+    void aRestoreThatFailsLateServesNoStateUnderTheOldPosition() {
+        InputStream failsLate =
+                new InputStream() {
+                    @Override
+                    public int read() throws IOException {
+                        state.skipTo(9);
+                        throw new IOException("on purpose");
+                    }
+                };
+        assertThatThrownBy(() -> positions.stateMachine().restore(9, failsLate))
+                .hasMessage("on purpose");
+
+        assertThat(positions.query(() -> true, Runnable::run)).isCompletedExceptionally();
+    }
+
+    @Test
+    void aReplicaThatStopsFirstServesTheRequestedEvents() {
+        Reader eager = follow(FeedPlace.START);
+        Reader modest = follow(FeedPlace.START);
+        eager.request(9);
+        modest.request(1);
+        apply(1, "a");
+        positions.stateMachine().skipTo(2);
+
+        feed.endAll(new ConsensusError.Closed());
+
+        assertThat(eager.signals()).containsExactly("1 a", "2", "error");
+        assertThat(modest.signals()).containsExactly("1 a", "error");
+    }
+
+    @Test
+    void feedsThatAskForTooMuchShrinkInProportionAlsoWhileTheyAreQuiet() {
+        FeedHeap heap = new FeedHeap(4 * EVENT_BYTES);
+        FeedRing quiet = new FeedRing(4 * EVENT_BYTES);
+        FeedRing later = new FeedRing(Long.MAX_VALUE);
+        heap.add(quiet);
+        fill(quiet, 1, 9);
+        assertThat(quiet.floor().index()).isEqualTo(5);
+
+        heap.add(later);
+        fill(later, 1, 9);
+        assertThat(List.of(quiet.floor().index(), later.floor().index())).containsOnly(7L);
+
+        heap.remove(quiet);
+        fill(later, 10, 19);
+        assertThat(later.floor().index()).isEqualTo(15);
+    }
+
+    private static void fill(FeedRing ring, long first, long last) {
+        for (long index = first; index <= last; index++) {
+            ring.append(List.of(Entry.timer(index, Bytes.utf8("x"))), index);
+        }
+    }
+
+    @Test
+    void readersAreWokenOffTheApplyThreadAlsoIfOneGetsNoThread() {
+        feed.start(lanes);
+        Reader starved = new Reader();
+        AtomicBoolean lacksThreads = new AtomicBoolean();
+        Executor pool =
+                task -> {
+                    starved.tasks.add(task);
+                    if (lacksThreads.get()) {
+                        throw new OutOfMemoryError("no thread, on purpose");
+                    }
+                };
+        feed.subscribe(FeedPlace.START, starved, pool, positions);
+        starved.signals();
+        starved.request(1);
+        Reader other = follow(FeedPlace.START);
+        other.request(1);
+        lacksThreads.set(true);
+
+        apply(1, "a");
+        assertThat(other.tasks).isEmpty();
+        lanes.runLoop();
+
+        assertThat(other.signals()).containsExactly("1 a");
+        assertThat(starved.signals()).containsExactly("1 a");
+    }
+
+    @Test
+    void aSuspendedReplicaRefusesReadsAndReadersUntilItResumes() {
+        ConsensusError removed = new ConsensusError.Invalid("removed");
+        CompletableFuture<ReadResult> waiting = await(of("own", 9));
+
+        positions.suspend(removed);
+        assertThat(refusalOf(waiting)).isEqualTo(removed);
+        assertThat(refusalOf(await(Position.START))).isEqualTo(removed);
+        assertThat(follow(FeedPlace.START).error).hasMessageContaining("removed");
+
+        positions.suspend(null);
+        assertThat(await(Position.START).getNow(null)).isInstanceOf(ReadResult.Ready.class);
     }
 
     private static class Reader implements Flow.Subscriber<FeedEvent<Bytes, Bytes>> {

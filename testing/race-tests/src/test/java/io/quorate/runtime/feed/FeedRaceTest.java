@@ -108,7 +108,7 @@ class FeedRaceTest {
         int errors;
 
         void subscribe() {
-            feed.subscribe(FeedPlace.START, this, callbacks, positions, () -> null);
+            feed.subscribe(FeedPlace.START, this, callbacks, positions);
         }
 
         void apply(long index) {
