@@ -26,10 +26,14 @@ import java.util.concurrent.CompletionStage;
 
 class OwnCommandsRaceTest {
 
-    @RaceTest(@Planted(in = OwnCommands.class, right = "target.onRestored();", wrong = ""))
+    @RaceTest(
+            @Planted(
+                    in = Submission.class,
+                    right = "isAnswered || !mayBeInSnapshot",
+                    wrong = "true"))
     void aCommandThatASnapshotCoversIsSentAgainWhetherItsAnswerComesBeforeOrAfter() {
         explore(
-                20,
+                60,
                 () -> {
                     World world = new World();
                     world.sessions.submit(null, Bytes.utf8("a"));
