@@ -92,6 +92,11 @@ class TidyTest {
     }
 
     @Test
+    void noConflictOfAMergeIsLeft() {
+        assertThat(linesWith(name -> true, line -> line.startsWith("<".repeat(7) + " "))).isEmpty();
+    }
+
+    @Test
     void nothingIsLeftForLaterWithoutAnIssue() {
         assertThat(
                         linesWith(

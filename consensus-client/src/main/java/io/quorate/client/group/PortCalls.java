@@ -35,6 +35,7 @@ final class PortCalls implements Client<PortNode> {
     private final Routes<PortNode> routes;
     private final Duration timeout;
     private final Retries retries;
+
     private final Set<CompletableFuture<Void>> pauses = new LinkedHashSet<>();
 
     private boolean isClosed;
@@ -135,6 +136,8 @@ final class PortCalls implements Client<PortNode> {
         return routes;
     }
 
+    // Pauses are meant to be compared by identity.
+    @SuppressWarnings("CollectionUndefinedEquality")
     @Override
     public CompletableFuture<Void> pause(long millis) {
         CompletableFuture<Void> pause = new CompletableFuture<>();

@@ -20,6 +20,8 @@ import io.quorate.group.v1.SubmitRequest;
  * @param <Q> its request
  * @param <A> its reply
  */
+// The compiler checks the type of each call's request with it.
+@SuppressWarnings("UnusedTypeParameter")
 public record PortMethod<Q extends Message, A extends Message>(ByteString name, A reply) {
 
     static final PortMethod<MembersRequest, MembersReply> MEMBERS =
