@@ -28,4 +28,9 @@ public final class FastestAnswers {
         fastest.put(peer, new Answer(tookNanos, nowNanos));
         return tookNanos;
     }
+
+    /** Forgets the answers of a peer whose path has changed. */
+    public synchronized void forget(int peer) {
+        fastest.remove(peer);
+    }
 }

@@ -96,7 +96,8 @@ public final class WalStorage implements Storage {
                         lanes,
                         opened.writer(),
                         folder,
-                        context.settings().size(WalStorageProvider.BATCH_BYTES),
+                        WalStorageProvider.batchBytes(
+                                context.settings(), Runtime.getRuntime().maxMemory()),
                         this::afterCommit);
         this.commitAndWait = lanes.commitAndWait();
         this.isShared = files.manifest().isShared();

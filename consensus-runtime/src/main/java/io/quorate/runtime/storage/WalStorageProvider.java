@@ -38,6 +38,11 @@ public final class WalStorageProvider implements StorageProvider {
         return WalFormat.toSector(settings.size(SEGMENT_BYTES));
     }
 
+    /** A batch is written from one direct buffer, and read into one array at each start. */
+    static long batchBytes(Settings settings, long heapBytes) {
+        return Math.min(settings.size(BATCH_BYTES), Math.max(4 << 20, heapBytes / 32));
+    }
+
     @Override
     public String name() {
         return "wal";
@@ -63,7 +68,7 @@ public final class WalStorageProvider implements StorageProvider {
                         32 << 20,
                         4 << 10,
                         64 << 20,
-                        "The most that one sync makes durable, unless one record is larger. A sync covers all that waits, up to the end of the segment."),
+                        "The most that one sync makes durable, unless one record is larger. A sync covers all that waits, up to the end of the segment. Above 4 MiB, at most 1/32 of the heap is used."),
                 Setting.bool(
                         REPAIR,
                         true,

@@ -101,10 +101,17 @@ public final class ChunkReader {
         schedule(answer);
     }
 
-    /** Peers up to 0.5.0 repeat a request for many chunks while a slow disk still reads them. */
+    /**
+     * While the disk or the rate delays the many chunks of a request, peers up to 0.5.0 repeat it
+     * from the first byte that they lack.
+     */
     private boolean isLongRepetition(Answer answer) {
         return answer.end - answer.offset > setup.chunkBytes
-                && waiting.stream().anyMatch(other -> other.range.offset() == answer.offset);
+                && waiting.stream()
+                        .anyMatch(
+                                other ->
+                                        other.range.offset() <= answer.offset
+                                                && answer.offset < other.end);
     }
 
     private void schedule(Answer answer) {

@@ -2,6 +2,7 @@ package io.quorate.runtime.transfer;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.support.FastestAnswers;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,8 +13,9 @@ import java.util.stream.IntStream;
  * answer so far, plus the jitter that busy processors, the disk and the network add. From time to
  * time the transfer measures that jitter, with one small request at a time.
  *
- * <p>A lasting delay never counts as idle, or two transfers would each add to the other's queue
- * without end. Under such a delay, {@link #windowBytesMin} keeps a transfer from starving.
+ * <p>A lasting delay counts as idle only once the smallest window has failed to end it, or two
+ * transfers would each add to the other's queue without end. Under a delay that comes and goes,
+ * {@link #windowBytesMin} keeps a transfer from starving.
  */
 final class IdleRoundTrip {
 
@@ -26,6 +28,12 @@ final class IdleRoundTrip {
     /** A transfer keeps one part in this many of its best rate, so as many can share a link. */
     private static final int PARTS = 8;
 
+    /**
+     * The jitter may become a queue, so it counts only if this many measurements in a row see it.
+     */
+    private static final int JITTERS = 4;
+
+    private final ArrayDeque<Long> jitters = new ArrayDeque<>();
     private final List<Long> samples = new ArrayList<>();
     private final NodeId peer;
     private final FastestAnswers answers;
@@ -34,12 +42,12 @@ final class IdleRoundTrip {
     /** The fastest recent answer to any transfer of this node. */
     private long sharedNanos;
 
+    /** The fastest answer since the last measurement. */
+    private long recentNanos = Long.MAX_VALUE;
+
     private long medianNanos;
 
-    /** The lower of the last two measurements, so that one pause of a node does not count. */
     private long jitterNanos;
-
-    private long lastJitterNanos = Long.MAX_VALUE;
     private double bestBytesPerNano;
     private boolean isMeasuring;
 
@@ -47,6 +55,7 @@ final class IdleRoundTrip {
     private long sinceNanos;
 
     private int pauseRounds;
+    private int smallestRounds;
     private long pauseBytes;
 
     IdleRoundTrip(NodeId peer, FastestAnswers answers) {
@@ -68,7 +77,11 @@ final class IdleRoundTrip {
         return isMeasuring;
     }
 
-    void onRound(long bytes, long nowNanos) {
+    /**
+     * @param isSmallest whether the window cannot shrink any further
+     */
+    void onRound(long bytes, boolean isSmallest, long nowNanos) {
+        smallestRounds += isSmallest ? 1 : 0;
         pauseBytes += bytes;
         if (++pauseRounds >= PAUSE_ROUNDS && nowNanos - sinceNanos >= PAUSE_NANOS) {
             double rate = (double) pauseBytes / (nowNanos - sinceNanos);
@@ -82,6 +95,7 @@ final class IdleRoundTrip {
         long sample = Math.max(1, nowNanos - sentNanos);
         sinceNanos = shortestNanos == 0 ? nowNanos : sinceNanos;
         shortestNanos = shortestNanos == 0 ? sample : Math.min(shortestNanos, sample);
+        recentNanos = Math.min(recentNanos, sample);
         sharedNanos = answers.add(peer.value(), sample, nowNanos);
         if (isMeasuring && sentNanos - sinceNanos >= 0) {
             samples.add(sample);
@@ -98,14 +112,24 @@ final class IdleRoundTrip {
                         .mapToLong(i -> Math.max(0, samples.get(i - 1) - samples.get(i)))
                         .sorted()
                         .toArray();
-        long jitter = drops[drops.length * 3 / 4];
+        jitters.addLast(drops[drops.length * 3 / 4]);
+        if (jitters.size() > JITTERS) {
+            jitters.removeFirst();
+        }
+        // The least of these drops is a small part of the range of the delays, so it counts twice.
+        jitterNanos = jitters.size() == JITTERS ? 2 * Collections.min(jitters) : 0;
+        if (smallestRounds > pauseRounds / 2) {
+            shortestNanos = recentNanos;
+            sharedNanos = recentNanos;
+            answers.forget(peer.value());
+        }
         Collections.sort(samples);
-        jitterNanos = Math.min(jitter, lastJitterNanos);
-        lastJitterNanos = jitter;
         medianNanos = samples.get(samples.size() / 2);
         samples.clear();
         isMeasuring = false;
+        recentNanos = Long.MAX_VALUE;
         pauseRounds = 0;
+        smallestRounds = 0;
         pauseBytes = 0;
         sinceNanos = nowNanos;
     }

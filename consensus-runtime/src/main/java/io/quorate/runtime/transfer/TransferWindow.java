@@ -27,6 +27,9 @@ final class TransferWindow {
 
     private static final double GROWTH_MAX = 16;
 
+    /** The factor by which each fast round raises the growth. */
+    private static final double GROWTH_STEP = 1.1;
+
     private record Request(long offset, long nanos) {}
 
     /** The bytes from {@code from} up to {@code to}, which could arrive from this time on. */
@@ -42,6 +45,10 @@ final class TransferWindow {
     private long bytes = 8 * REQUEST_BYTES_MIN;
     private int requestBytes = REQUEST_BYTES_MIN;
     private double growth = GROWTH_MAX;
+
+    /** One slow round may be a node's pause, so only further ones halve the window. */
+    private boolean wasSlow;
+
     private Round round = new Round(0, 0, 0);
 
     /** When bytes last arrived, or were requested with none open. */
@@ -109,7 +116,7 @@ final class TransferWindow {
         }
         if (received < round.to && round.to <= end) {
             resize((round.to - round.from) / (double) Math.max(1, nowNanos - round.startNanos));
-            roundTrip.onRound(round.to - round.from, nowNanos);
+            roundTrip.onRound(round.to - round.from, bytes == bytesMin(), nowNanos);
         }
         received = end;
         requested = Math.max(requested, end);
@@ -125,12 +132,18 @@ final class TransferWindow {
             factor = Math.min(factor, (double) nanos / fastestNanos);
         }
         fastestNanos = Long.MAX_VALUE;
-        bytes = (long) (bytes * Math.max(1 / GROWTH_MIN, Math.min(growth, factor)));
-        bytes = Math.max(bytes, Math.max(BYTES_MIN, roundTrip.windowBytesMin()));
-        growth = factor < GROWTH_MIN ? GROWTH_MIN : Math.min(GROWTH_MAX, 2 * growth - 1);
+        double factorMin = wasSlow ? 0.5 : 1 / GROWTH_MIN;
+        bytes = (long) (bytes * Math.max(factorMin, Math.min(growth, factor)));
+        bytes = Math.max(bytes, bytesMin());
+        wasSlow = factor < 1 / GROWTH_MIN;
+        growth = factor < GROWTH_MIN ? GROWTH_MIN : Math.min(GROWTH_MAX, GROWTH_STEP * growth);
         // A chunk reaches the link at once, so it must be shorter than the extra time.
         double size = (double) bytes * queueNanos / nanos / 2;
         requestBytes = (int) Math.max(REQUEST_BYTES_MIN, Math.min(ChunkRange.BYTES_MAX, size));
+    }
+
+    private long bytesMin() {
+        return Math.max(BYTES_MIN, roundTrip.windowBytesMin());
     }
 
     /** Forgets the open requests, so that their bytes are requested again. */

@@ -2,10 +2,8 @@ package io.quorate.runtime.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.runtime.Input;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,7 +12,8 @@ import org.junit.jupiter.api.Test;
 /** When a leader gets its ticks on a node with many groups. */
 class HostedTicksTest {
 
-    private final Rig rig = new Rig(Rig.ONE, Optional.of(new AwakeHost()));
+    private final Rig rig =
+            new Rig(Rig.ONE, Optional.of(new AwakeHost(new NodeBudget(Long.MAX_VALUE))));
     private int ticks;
 
     @BeforeEach
@@ -54,63 +53,5 @@ class HostedTicksTest {
         rig.lanes.runAll();
         rig.lanes.pass(Rig.TICK.toNanos());
         assertThat(ticks).isOne();
-    }
-
-    private static final class AwakeHost implements GroupHost {
-        @Override
-        public Lanes lanes() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Lanes blockingLanes() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public NodeBudget budget() {
-            return new NodeBudget(Long.MAX_VALUE);
-        }
-
-        @Override
-        public boolean attach(int generation, HostedReplica replica) {
-            return false;
-        }
-
-        @Override
-        public void onAwake() {}
-
-        @Override
-        public void whenAwake(Runnable task) {
-            task.run();
-        }
-
-        @Override
-        public void releaseFollowers(List<NodeId> followers) {}
-
-        @Override
-        public long silentNanos(NodeId leader, long sinceNanos) {
-            return 0;
-        }
-
-        @Override
-        public boolean isAlive(NodeId node) {
-            return true;
-        }
-
-        @Override
-        public boolean isPreferred(List<NodeId> voters) {
-            return false;
-        }
-
-        @Override
-        public boolean isNew() {
-            return false;
-        }
-
-        @Override
-        public long joinedAt() {
-            return 0;
-        }
     }
 }

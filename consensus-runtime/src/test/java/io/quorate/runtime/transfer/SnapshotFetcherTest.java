@@ -105,6 +105,25 @@ class SnapshotFetcherTest {
         assertThat(served).as("one refusal, and each chunk once").isEqualTo(6);
     }
 
+    /** Such a peer asks again after each chunk that the sender's rate has delayed. */
+    @Test
+    void aPlainRangeThatIsBeingSentIsNotQueuedAgain() throws IOException {
+        ArrayDeque<Runnable> lane = new ArrayDeque<>();
+        ChunkReader.Setup setup =
+                new ChunkReader.Setup(
+                        2, 6, BUDGET.sent(), () -> now, (delay, task) -> lane.add(task));
+        ChunkReader reader = new ChunkReader(CLIENT, from, take(10, "abcdefghijkl"), setup);
+        StringBuilder sent = new StringBuilder();
+        while (sent.length() < 12) {
+            reader.onRequest(
+                    new ChunkRange(sent.length(), 0),
+                    (offset, bytes) -> sent.append(bytes.toUtf8()));
+            lane.remove().run();
+        }
+
+        assertThat(sent).hasToString("abcdefghijkl");
+    }
+
     @Test
     void chunksThatOvertakeEachOtherAreNotRequestedAgain() throws IOException {
         SnapshotFetcher fetcher = fetcher(take(10, "a state of more than one chunk"));

@@ -55,6 +55,7 @@ class TransferPaceTest {
     private long jitterNanos;
     private long numbers;
     private long now;
+    private long senderFreeNanos;
     private long linkFreeNanos;
     private long lastArrivalNanos;
     private long carriedBytes;
@@ -112,7 +113,42 @@ class TransferPaceTest {
         jitterNanos = jitter * MILLI;
         long size = 30 * bytesPerSecond;
 
-        assertThat(transfer(1, size)).isLessThan(8 * nanosFor(size));
+        assertThat(transfer(1, size)).isLessThan(5 * nanosFor(size));
+    }
+
+    /** After a pause, the sender answers all open requests at once. Each third second has many. */
+    @ParameterizedTest
+    @CsvSource({"5, 75", "10, 60", "20, 50"})
+    void pausesOfABusySenderLeaveTheQueueShort(int pauseMillisMax, int percentOfLink) {
+        link(0.2, 100);
+        pauseSender(pauseMillisMax * MILLI);
+        long size = 20 * bytesPerSecond;
+
+        long took = transfer(1, size);
+
+        assertThat(wait99()).isLessThan(3 * MILLI);
+        assertThat(took).isLessThan(nanosFor(size) * 100 / percentOfLink);
+    }
+
+    @Test
+    void theWindowOfASlowFirstAnswerIsSoonGone() {
+        link(0.2, 100);
+        senderFreeNanos = 40 * MILLI;
+
+        transfer(1, 20 * bytesPerSecond);
+
+        assertThat(wait99()).isLessThan(3 * MILLI);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 100", "1000, 1000"})
+    void fillsALinkThatHasBecomeLonger(int afterMillis, int megabits) {
+        link(1, megabits);
+        at(afterMillis * MILLI, () -> link(50, megabits));
+        long size = 30 * bytesPerSecond;
+
+        assertThat(transfer(1, size)).isLessThan(nanosFor(size) + 20 * SECOND);
+        assertThat(wait99()).isLessThan(roundTripNanos);
     }
 
     @Test
@@ -177,7 +213,7 @@ class TransferPaceTest {
     private long transfer(int count, long size) {
         running = count;
         for (int i = 0; i < count; i++) {
-            at(i * 100 * MILLI, () -> new Transfer(size).tick());
+            at(i * 100L * MILLI, () -> new Transfer(size).tick());
         }
         watchQueue();
         while (running > 0) {
@@ -186,6 +222,13 @@ class TransferPaceTest {
             next.task.run();
         }
         return now;
+    }
+
+    private void pauseSender(long nanosMax) {
+        senderFreeNanos = now + random.nextLong(nanosMax);
+        boolean isVeryBusy = now / SECOND % 3 == 0;
+        long runNanos = random.nextLong(isVeryBusy ? 2 * MILLI : 50 * MILLI);
+        at(senderFreeNanos + runNanos, () -> pauseSender(nanosMax));
     }
 
     private void watchQueue() {
@@ -228,7 +271,7 @@ class TransferPaceTest {
 
         private void request(long position, long offset) {
             at(
-                    now + roundTripNanos / 2,
+                    Math.max(now + roundTripNanos / 2, senderFreeNanos),
                     () ->
                             source.serve(
                                     SENDER, 0, from, new Request(position, offset), this::reply));

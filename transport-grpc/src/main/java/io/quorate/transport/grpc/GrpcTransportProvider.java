@@ -28,7 +28,8 @@ import java.util.Optional;
 public final class GrpcTransportProvider implements TransportProvider {
 
     private static final String FLOW_WINDOW = "flow_window_bytes";
-    private static final int FLOW_WINDOW_BYTES = 64 << 20;
+    private static final int FLOW_WINDOW_BYTES_MIN = 64 << 10;
+    private static final int FLOW_WINDOW_BYTES_MAX = 64 << 20;
     private static final int SMALL_FLOW_WINDOW_BYTES = 16 << 20;
 
     @Override
@@ -62,7 +63,13 @@ public final class GrpcTransportProvider implements TransportProvider {
 
     @Override
     public List<SettingProblem> problems(Settings settings) {
-        return NetSettings.problems(settings);
+        List<SettingProblem> problems = new ArrayList<>(NetSettings.problems(settings));
+        if (flowWindowBytes(settings) < FLOW_WINDOW_BYTES_MIN) {
+            problems.add(
+                    new SettingProblem(
+                            FLOW_WINDOW, "must be at least 64KiB, or 0 to follow the heap"));
+        }
+        return problems;
     }
 
     @Override
@@ -83,16 +90,17 @@ public final class GrpcTransportProvider implements TransportProvider {
         settings.add(
                 Setting.size(
                         FLOW_WINDOW,
-                        FLOW_WINDOW_BYTES,
-                        64 << 10,
-                        64 << 20,
+                        0,
+                        0,
+                        FLOW_WINDOW_BYTES_MAX,
                         "The most bytes that a peer may send to this node in one round trip, for the log and for"
-                                + " snapshots each. Below that, TCP follows the link. The default shrinks with a heap below 1 GiB, to 16 MiB."));
+                                + " snapshots each; at least 64 KiB. Below that, TCP follows the link. With 0, it is a sixteenth of the heap, from 16 to 64 MiB."));
         return List.copyOf(settings);
     }
 
     @Override
     public Transport create(TransportContext context) {
+        SettingProblem.refuse(problems(context.settings()));
         Handshake self = context.handshake();
         NetSettings settings = NetSettings.of(context.settings(), self.node());
         CertificateIdentity identity = new CertificateIdentity(self.cluster(), self.node());
@@ -117,6 +125,6 @@ public final class GrpcTransportProvider implements TransportProvider {
     private static int flowWindowBytes(Settings settings) {
         long bytes = settings.size(FLOW_WINDOW);
         long ofHeap = Math.max(SMALL_FLOW_WINDOW_BYTES, Runtime.getRuntime().maxMemory() / 16);
-        return Math.toIntExact(bytes == FLOW_WINDOW_BYTES ? Math.min(bytes, ofHeap) : bytes);
+        return Math.toIntExact(bytes == 0 ? Math.min(FLOW_WINDOW_BYTES_MAX, ofHeap) : bytes);
     }
 }

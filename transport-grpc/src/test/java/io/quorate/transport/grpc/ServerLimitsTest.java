@@ -8,6 +8,7 @@ import static io.quorate.testkit.transport.TransportRig.point;
 import static io.quorate.testkit.transport.TransportRig.sendUntilItArrives;
 import static io.quorate.testkit.transport.TransportRig.with;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.Zstd;
 import io.grpc.CallOptions;
@@ -417,7 +418,7 @@ class ServerLimitsTest {
                         rig.start(
                                         ONE,
                                         new TransportRig.Arrivals(),
-                                        Map.of("flow_window_bytes", "16MiB"))
+                                        Map.of("flow_window_bytes", "64MiB"))
                                 .address());
         try (Socket socket = new Socket(at.host(), at.port())) {
             DataInputStream in = new DataInputStream(socket.getInputStream());
@@ -427,7 +428,15 @@ class ServerLimitsTest {
             for (int i = 0; i < entries; i++) {
                 settings.put(in.readUnsignedShort(), in.readInt());
             }
-            assertThat(settings).containsEntry(INITIAL_WINDOW_SIZE, 16 << 20);
+            assertThat(settings).containsEntry(INITIAL_WINDOW_SIZE, 64 << 20);
         }
+    }
+
+    @Test
+    void aTinyFlowWindowIsRefused() {
+        Map<String, String> tiny = Map.of("flow_window_bytes", "1KiB");
+
+        assertThatThrownBy(() -> rig.start(ONE, new TransportRig.Arrivals(), tiny))
+                .hasMessageContaining("at least 64KiB");
     }
 }

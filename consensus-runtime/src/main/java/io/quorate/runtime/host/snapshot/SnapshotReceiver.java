@@ -128,9 +128,9 @@ final class SnapshotReceiver {
         return incoming == null;
     }
 
-    /** Whether a transfer has bytes left to fetch. */
-    boolean isFetching() {
-        return incoming != null && !incoming.fetcher.isComplete();
+    /** Whether a transfer has bytes left to fetch or to write, and so needs memory. */
+    boolean isReceiving() {
+        return incoming != null && !incoming.isStored;
     }
 
     /** Whether a snapshot has arrived whole, and is being stored or restored. */

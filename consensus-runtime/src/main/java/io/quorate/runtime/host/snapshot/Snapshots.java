@@ -289,7 +289,7 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
     }
 
     private void releaseUnusedPermits() {
-        if (!receiver.isFetching()) {
+        if (!receiver.isReceiving()) {
             receiving.release();
         }
         if (!sender.isSending()) {

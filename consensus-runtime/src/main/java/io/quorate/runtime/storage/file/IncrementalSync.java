@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  *
  * <p>On a disk whose syncs are slow whatever they write, such as one across a network, small steps
  * would bound the rate and spare the log nothing. So the step doubles for as long as that makes a
- * sync no slower.
+ * sync no slower. Only several slow syncs in a row halve it, since single ones have other causes.
  */
 public final class IncrementalSync {
 
@@ -20,13 +20,24 @@ public final class IncrementalSync {
     /** Faster syncs cost too little to be worth a larger step. */
     private static final long SLOW_NANOS = 5_000_000;
 
+    /** A transfer that resumes after a crash loses up to one step. */
+    private static final long STEP_BYTES_MAX = 64 << 20;
+
+    private static final int SLOW_SYNCS_MAX = 3;
+
+    /** After it was halved, the step does not grow for this many syncs. */
+    private static final int HELD_SYNCS = 16;
+
     private final DiskFile file;
     private final long firstStepBytes;
     private final LongSupplier clock;
     private long stepBytes;
     private long unsynced;
     private long fastestNanos = Long.MAX_VALUE;
-    private boolean isSettled;
+    private int slowSyncs;
+
+    /** The first sync may be slow for other reasons, so it alone changes nothing. */
+    private int heldSyncs = 1;
 
     public IncrementalSync(DiskFile file) {
         this(file, FIRST_STEP_BYTES, System::nanoTime);
@@ -59,15 +70,17 @@ public final class IncrementalSync {
         adapt(clock.getAsLong() - startNanos);
     }
 
-    /** The first sync may be slow for other reasons, so it alone changes nothing. */
     private void adapt(long nanos) {
-        boolean isFirst = fastestNanos == Long.MAX_VALUE;
         fastestNanos = Math.min(fastestNanos, nanos);
-        if (nanos > fastestNanos * 3 / 2) {
-            isSettled = true;
+        slowSyncs = nanos > fastestNanos * 3 / 2 ? slowSyncs + 1 : 0;
+        if (slowSyncs == SLOW_SYNCS_MAX) {
+            slowSyncs = 0;
+            heldSyncs = HELD_SYNCS;
             stepBytes = Math.max(firstStepBytes, stepBytes / 2);
-        } else if (!isFirst && !isSettled && fastestNanos >= SLOW_NANOS) {
-            stepBytes *= 2;
+        } else if (heldSyncs > 0) {
+            heldSyncs--;
+        } else if (slowSyncs == 0 && fastestNanos >= SLOW_NANOS) {
+            stepBytes = Math.min(STEP_BYTES_MAX, 2 * stepBytes);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
 class IncrementalSyncTest {
@@ -14,15 +15,30 @@ class IncrementalSyncTest {
 
     private long now;
     private int unsynced;
+    private IntPredicate slowSyncs = number -> false;
 
     @Test
     void theStepGrowsUntilItsBytesMakeASyncSlower() throws IOException {
-        assertThat(steps(40, 1)).containsExactly(2, 2, 4, 8, 16, 32, 16, 16);
+        assertThat(steps(40, 1)).startsWith(2, 2, 4, 8, 16, 32, 32, 32, 16, 16, 16, 16);
     }
 
     @Test
     void aDiskThatIsBoundByItsBytesKeepsSmallSteps() throws IOException {
-        assertThat(steps(1, 8)).containsExactly(2, 2, 4, 2, 2, 2, 2, 2);
+        assertThat(steps(1, 8)).startsWith(2, 2, 4, 4, 4, 2, 2, 2, 2, 2).containsOnly(2, 4);
+    }
+
+    @Test
+    void singleSlowSyncsDoNotShrinkTheStepWhichHasALimit() throws IOException {
+        slowSyncs = number -> number % 3 == 2;
+
+        assertThat(steps(40, 0)).isSorted().endsWith(64);
+    }
+
+    @Test
+    void theStepGrowsAgainAfterASlowPeriod() throws IOException {
+        slowSyncs = number -> number >= 3 && number < 9;
+
+        assertThat(steps(40, 0)).containsSubsequence(8, 2, 64);
     }
 
     @Test
@@ -40,12 +56,13 @@ class IncrementalSyncTest {
                                 new Class<?>[] {DiskFile.class},
                                 (proxy, method, arguments) -> {
                                     now += (millisOfSync + unsynced * millisOfMebibyte) * MILLI;
+                                    now += slowSyncs.test(steps.size()) ? 100 * MILLI : 0;
                                     steps.add(unsynced);
                                     unsynced = 0;
                                     return null;
                                 });
         IncrementalSync sync = new IncrementalSync(file, 2 << 20, () -> now);
-        while (steps.size() < 8) {
+        while (steps.size() < 40) {
             unsynced++;
             sync.written(1 << 20);
         }

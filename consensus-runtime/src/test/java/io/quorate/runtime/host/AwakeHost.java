@@ -1,0 +1,58 @@
+package io.quorate.runtime.host;
+
+import io.quorate.api.NodeId;
+import java.util.List;
+
+/** A node with many groups that lets none of them sleep. */
+record AwakeHost(NodeBudget budget) implements GroupHost {
+    @Override
+    public Lanes lanes() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Lanes blockingLanes() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public boolean attach(int generation, HostedReplica replica) {
+        return false;
+    }
+
+    @Override
+    public void onAwake() {}
+
+    @Override
+    public void whenAwake(Runnable task) {
+        task.run();
+    }
+
+    @Override
+    public void releaseFollowers(List<NodeId> followers) {}
+
+    @Override
+    public long silentNanos(NodeId leader, long sinceNanos) {
+        return 0;
+    }
+
+    @Override
+    public boolean isAlive(NodeId node) {
+        return true;
+    }
+
+    @Override
+    public boolean isPreferred(List<NodeId> voters) {
+        return false;
+    }
+
+    @Override
+    public boolean isNew() {
+        return false;
+    }
+
+    @Override
+    public long joinedAt() {
+        return 0;
+    }
+}
