@@ -212,6 +212,8 @@ class FeedTest {
                 this.isThird = isThird;
             }
 
+            // It waits without the lock, so that reads go on.
+            @SuppressWarnings("UnsynchronizedOverridesSynchronized")
             @Override
             public void commit(long position, Map<Bytes, Optional<Bytes>> rows) {
                 if (isThird && isSlow.get()) {

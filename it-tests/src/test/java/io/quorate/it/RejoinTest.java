@@ -247,7 +247,7 @@ class RejoinTest {
         FutureTask<Void> task = new FutureTask<>(start, null);
         Thread starter = new Thread(task);
         starter.start();
-        await(isTime::getAsBoolean);
+        await(isTime);
         starter.interrupt();
         assertThatThrownBy(task::get).hasMessageContaining(new ConsensusError.Closed().message());
     }

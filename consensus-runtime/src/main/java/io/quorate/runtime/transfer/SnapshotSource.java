@@ -102,13 +102,9 @@ public final class SnapshotSource {
             reply.send(request.offset(), Bytes.EMPTY);
             return;
         }
-        boolean isProbe = use != null && range.offset() == reader.snapshot().size();
-        uses.put(
-                transfer,
-                new Use(
-                        reader,
-                        setup.clock().getAsLong(),
-                        isProbe ? use.end : reader.endOf(range)));
+        boolean isProbe = range.offset() == reader.snapshot().size();
+        long end = isProbe && use != null ? use.end : reader.endOf(range);
+        uses.put(transfer, new Use(reader, setup.clock().getAsLong(), end));
         reader.onRequest(range, reply);
     }
 

@@ -263,6 +263,11 @@ class FeedTest {
                         state.skipTo(9);
                         throw new IOException("on purpose");
                     }
+
+                    @Override
+                    public int read(byte[] bytes, int offset, int length) throws IOException {
+                        return read();
+                    }
                 };
         assertThatThrownBy(() -> positions.stateMachine().restore(9, failsLate))
                 .hasMessage("on purpose");
