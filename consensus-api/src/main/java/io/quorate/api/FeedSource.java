@@ -9,7 +9,7 @@ public interface FeedSource {
      * The heap that the feed may take at this replica, 16 MiB by default; 0 for no feed. An event
      * counts with its encoded command and result, and about 100 bytes more. The oldest events make
      * room for new ones, whether they were read or not. The replica asks once, when it starts. If
-     * the feeds of a process ask for more than a quarter of its heap, all shrink in proportion.
+     * the feeds of a process fill a quarter of its heap, the largest lose their oldest events.
      */
     default long feedBytesMax() {
         return 16 << 20;

@@ -48,6 +48,7 @@ public final class Feed implements ReplicaPositions.Listener {
 
     private final AtomicBoolean isWakeQueued = new AtomicBoolean();
     private volatile boolean mayHaveInitialData;
+    private volatile boolean sharesHeap;
 
     /** The events of the batch that is being applied. Apply thread only. */
     private final List<Entry> batch = new ArrayList<>();
@@ -78,6 +79,7 @@ public final class Feed implements ReplicaPositions.Listener {
     public void start(Lanes lanes) {
         waker = lanes::loop;
         if (isKept && lanes.hasThreads()) {
+            sharesHeap = true;
             FeedHeap.OF_PROCESS.add(ring);
         }
     }
@@ -124,6 +126,9 @@ public final class Feed implements ReplicaPositions.Listener {
     @Override
     public void onApplied(long index) {
         if (isKept) {
+            if (sharesHeap) {
+                FeedHeap.OF_PROCESS.makeRoomFor(batch.stream().mapToLong(Entry::heapBytes).sum());
+            }
             ring.append(batch, index);
             batch.clear();
             wakeReaders();
@@ -179,8 +184,15 @@ public final class Feed implements ReplicaPositions.Listener {
         }
     }
 
-    /** Ends the present subscriptions, after the events that their readers go on requesting. */
+    /**
+     * Ends the present subscriptions. Only a replica that is closed first serves the events that
+     * their readers go on requesting: those of one that has failed may be wrong.
+     */
     public void endAll(ConsensusError error) {
-        tellAll(subscription -> subscription.endAfterItems(error.asException()));
+        if (error instanceof ConsensusError.Closed) {
+            tellAll(subscription -> subscription.endAfterItems(error.asException()));
+        } else {
+            tellAll(subscription -> subscription.end(error.asException()));
+        }
     }
 }

@@ -18,8 +18,7 @@ final class FeedRing {
     private static final int CELLS_MIN = 16;
     private static final int CELLS_MAX = 1 << 30;
 
-    private final long askedBytes;
-    private long bytesMax;
+    private final long bytesMax;
 
     /** Its length is a power of two. */
     private @Nullable Entry[] cells = new Entry[CELLS_MIN];
@@ -31,17 +30,21 @@ final class FeedRing {
     private long end;
 
     FeedRing(long bytesMax) {
-        this.askedBytes = bytesMax;
+
         this.bytesMax = bytesMax;
     }
 
-    long askedBytes() {
-        return askedBytes;
+    synchronized long bytes() {
+        return bytes;
     }
 
-    synchronized void resize(long newBytesMax) {
-        bytesMax = newBytesMax;
-        trim();
+    /** Drops the oldest events beyond that size, and their cells. The ring may grow again. */
+    synchronized void shrinkTo(long keptBytes) {
+        trim(keptBytes);
+        int length = Math.max(CELLS_MIN, 2 * Integer.highestOneBit(count));
+        if (length < cells.length) {
+            resize(length);
+        }
     }
 
     synchronized Entry floor() {
@@ -57,26 +60,30 @@ final class FeedRing {
                 index);
         for (Entry event : events) {
             add(event);
-            trim();
+            trim(bytesMax);
         }
         end = Math.max(end, index);
     }
 
     private void add(Entry event) {
         if (count == cells.length) {
-            @Nullable Entry[] larger = new Entry[2 * count];
-            for (int i = 0; i < count; i++) {
-                larger[i] = get(i);
-            }
-            cells = larger;
-            head = 0;
+            resize(2 * count);
         }
         cells[cellOf(count++)] = event;
         bytes += event.heapBytes();
     }
 
-    private void trim() {
-        while (bytes > bytesMax || count == CELLS_MAX) {
+    private void resize(int length) {
+        @Nullable Entry[] resized = new Entry[length];
+        for (int i = 0; i < count; i++) {
+            resized[i] = get(i);
+        }
+        cells = resized;
+        head = 0;
+    }
+
+    private void trim(long keptBytes) {
+        while (bytes > keptBytes || count == CELLS_MAX) {
             dropOldest();
         }
     }

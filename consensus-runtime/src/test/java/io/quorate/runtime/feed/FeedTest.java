@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The feed and the waits for positions, step by step. */
@@ -276,7 +277,7 @@ class FeedTest {
     }
 
     @Test
-    void aReplicaThatStopsFirstServesTheRequestedEvents() {
+    void aReplicaThatIsClosedFirstServesTheRequestedEvents() {
         Reader eager = follow(FeedPlace.START);
         Reader modest = follow(FeedPlace.START);
         eager.request(9);
@@ -291,25 +292,44 @@ class FeedTest {
     }
 
     @Test
-    void feedsThatAskForTooMuchShrinkInProportionAlsoWhileTheyAreQuiet() {
-        FeedHeap heap = new FeedHeap(4 * EVENT_BYTES);
-        FeedRing quiet = new FeedRing(4 * EVENT_BYTES);
-        FeedRing later = new FeedRing(Long.MAX_VALUE);
-        heap.add(quiet);
-        fill(quiet, 1, 9);
-        assertThat(quiet.floor().index()).isEqualTo(5);
+    void aReplicaThatHasDivergedServesNoFurtherEvent() {
+        Reader reader = follow(FeedPlace.START);
+        reader.request(9);
+        apply(1, "a");
 
-        heap.add(later);
-        fill(later, 1, 9);
-        assertThat(List.of(quiet.floor().index(), later.floor().index())).containsOnly(7L);
+        feed.endAll(new ConsensusError.Diverged(1, Bytes.utf8("own"), Bytes.utf8("other")));
+        feed.endAll(new ConsensusError.Closed());
 
-        heap.remove(quiet);
-        fill(later, 10, 19);
-        assertThat(later.floor().index()).isEqualTo(15);
+        assertThat(reader.signals()).containsExactly("error");
     }
 
-    private static void fill(FeedRing ring, long first, long last) {
+    @Test
+    void feedsShrinkOnlyWhenTheirHeapIsFullAndTheLargestFirst() {
+        FeedHeap heap = new FeedHeap(32 * EVENT_BYTES);
+        List<FeedRing> rings =
+                Stream.generate(() -> new FeedRing(Long.MAX_VALUE)).limit(100).toList();
+        rings.forEach(heap::add);
+        FeedRing small = rings.get(0);
+        FeedRing quiet = rings.get(1);
+        FeedRing later = rings.get(2);
+        fill(heap, small, 1, 4);
+        fill(heap, quiet, 1, 26);
+        assertThat(quiet.floor().index()).as("beside empty feeds").isZero();
+
+        fill(heap, later, 1, 99);
+        assertThat(small.floor().index()).isZero();
+        assertThat(quiet.bytes()).isEqualTo(13 * EVENT_BYTES);
+        assertThat(quiet.next(quiet.floor(), positions::at).index()).isEqualTo(14);
+        assertThat(later.bytes() / EVENT_BYTES).isBetween(13L, 15L);
+
+        heap.remove(quiet);
+        fill(heap, later, 100, 199);
+        assertThat(later.bytes() / EVENT_BYTES).isBetween(26L, 28L);
+    }
+
+    private static void fill(FeedHeap heap, FeedRing ring, long first, long last) {
         for (long index = first; index <= last; index++) {
+            heap.makeRoomFor(EVENT_BYTES);
             ring.append(List.of(Entry.timer(index, Bytes.utf8("x"))), index);
         }
     }
