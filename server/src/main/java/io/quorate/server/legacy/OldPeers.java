@@ -176,8 +176,16 @@ public final class OldPeers {
     private void write(JoinPoint point, StateReceiver state, RejoinHost folder) throws IOException {
         try (Storage storage = folder.openStorage(point.generation().origin())) {
             HistoryStore.reserveFor(history.orElseThrow(), storage);
-            Loss.markPartOfState(storage);
-            point.writeTo(storage, ReservedGroups.SERVER_STATE, folder.engines(), state::copyTo);
+            point.writeTo(
+                    storage,
+                    ReservedGroups.SERVER_STATE,
+                    folder.engines(),
+                    out -> {
+                        state.copyTo(out);
+                        // Not earlier: with this mark, a start fails instead of waiting for its
+                        // peers.
+                        Loss.markPartOfState(storage);
+                    });
         } catch (KvFailure e) {
             // Or the next attempt would set this storage aside like the old one.
             folder.clear(false);

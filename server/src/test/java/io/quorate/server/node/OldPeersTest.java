@@ -1,18 +1,24 @@
 package io.quorate.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
+import io.quorate.api.Storage;
 import io.quorate.api.StorageProvider;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
+import io.quorate.runtime.rejoin.Loss;
+import io.quorate.runtime.rejoin.RejoinHost;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Rebuild;
 import io.quorate.server.http.RepairProbes;
 import io.quorate.server.legacy.OldPeers;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,12 +70,44 @@ class OldPeersTest {
             assertThat(own.rejoin(folder, true)).as("a voter rejoins").isFalse();
 
             admin.demote(NodeId.of(3), OptionalLong.empty(), true);
-            assertThat(own.rejoin(folder, true)).isTrue();
+            assertThatThrownBy(() -> own.rejoin(failingAtTheDownload(folder), true))
+                    .hasMessage("on purpose");
+            try (Storage interrupted = folder.openStorage("raft")) {
+                assertThat(Loss.hasPartOfState(interrupted))
+                        .as("its start would not wait for peers")
+                        .isFalse();
+            }
+            assertThat(own.rejoin(folder, false)).isTrue();
 
             assertThat(config.dataDirectory().resolve("set-aside-1/consensus")).isDirectory();
             nodes.start(3);
             nodes.awaitApplied(3, client.put("default", KEY, KEY).join());
         }
+    }
+
+    private static RejoinHost failingAtTheDownload(RejoinHost folder) {
+        return proxy(
+                RejoinHost.class,
+                (host, method, arguments) -> {
+                    Object result = method.invoke(folder, arguments);
+                    return result instanceof Storage storage ? withoutSnapshots(storage) : result;
+                });
+    }
+
+    private static Storage withoutSnapshots(Storage storage) {
+        return proxy(
+                Storage.class,
+                (self, method, arguments) -> {
+                    if (method.getName().equals("snapshots")) {
+                        throw new IllegalStateException("on purpose");
+                    }
+                    return method.invoke(storage, arguments);
+                });
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler calls) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
     }
 
     @Test
