@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,6 +48,7 @@ public final class ReplicaNode implements AutoCloseable {
     public static final int GROUP_MAX = ReservedGroups.REPAIR - 1;
 
     private static final long POLL_MILLIS = 5;
+    private static final int RESTORES_MAX = 4;
 
     private final Object closeLock = new Object();
     private final AtomicBoolean isReplacing = new AtomicBoolean();
@@ -60,6 +62,11 @@ public final class ReplicaNode implements AutoCloseable {
 
     /** The last opening of each group that {@link #replace} has begun. */
     private final Map<Integer, CompletableFuture<?>> openings = new ConcurrentHashMap<>();
+
+    /**
+     * Held while one of the {@link #openings} restores its state, but not while it awaits a repair.
+     */
+    private final Semaphore restores = new Semaphore(RESTORES_MAX, true);
 
     /**
      * The members of the last group that was added. Many groups have the same members, so this
@@ -298,7 +305,7 @@ public final class ReplicaNode implements AutoCloseable {
      * @param settings returns this node's own settings for a group's first engine, which are stored
      *     with a new replica. The peers supply all settings of the group but its {@code priority}
      * @param timeout how long a group may take from its turn on. It begins anew whenever another
-     *     group is done, and must suffice to transfer four states at once
+     *     group is done, and must suffice to transfer or restore four states at once
      * @param progress receives the status after each change
      * @throws ConsensusException with {@link ConsensusError.Invalid} if {@code lost} is this node,
      *     or another call is running; with another error if this node has stopped
@@ -345,11 +352,24 @@ public final class ReplicaNode implements AutoCloseable {
             StateMachine stateMachine = stateMachines.apply(group);
             opening =
                     CompletableFuture.runAsync(
-                            () -> open(group, stateMachine),
+                            () ->
+                                    opened(
+                                            group,
+                                            stateMachine,
+                                            () -> openInTurn(group, stateMachine)),
                             task -> new Thread(task, "node-" + self + "-open").start());
             openings.put(group, opening);
         }
         return opening;
+    }
+
+    private ReplicaRuntime.Group openInTurn(int group, StateMachine stateMachine) {
+        restores.acquireUninterruptibly();
+        try {
+            return node.open(group, stateMachine);
+        } finally {
+            restores.release();
+        }
     }
 
     private Replica opened(

@@ -2,6 +2,7 @@ package io.quorate.it;
 
 import static io.quorate.it.NodeCluster.PATIENCE;
 import static io.quorate.it.NodeCluster.join;
+import static io.quorate.it.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,8 +27,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -290,6 +293,42 @@ class NodeReplacementTest {
         assertThat(waited).isGreaterThanOrEqualTo(timeout);
         assertThat(repeated.failed()).isEmpty();
         assertThat(members(4, 0).members()).isEqualTo(cluster.members(1, 2, 4));
+    }
+
+    @Test
+    void storedGroupsAreRestoredFewAtATimeAlsoAfterTheyHaveTimedOut() throws IOException {
+        create(4, "inmemory");
+        Set<Integer> groups = IntStream.range(0, 33).boxed().collect(Collectors.toSet());
+        groups.forEach(group -> cluster.add(group, "raft", 4));
+        for (int group : groups) {
+            join(cluster.submit(4, group, "before"));
+            join(cluster.replica(4, group).admin().snapshot());
+            cluster.replica(4, group).close();
+        }
+        CompletableFuture<Void> mayLoad = new CompletableFuture<>();
+        AtomicInteger loads = new AtomicInteger();
+        IntFunction<ReplicaGroup.Journal> slow =
+                group ->
+                        new ReplicaGroup.Journal() {
+                            @Override
+                            protected void load(DataInputStream in) throws IOException {
+                                loads.incrementAndGet();
+                                mayLoad.join();
+                                super.load(in);
+                            }
+                        };
+        List<ReplacementStatus> shown = new ArrayList<>();
+
+        try {
+            cluster.node(4).replace(LOST, groups, slow, Duration.ofSeconds(1), shown::add);
+            assertThat(loads).hasValueLessThanOrEqualTo(4);
+        } finally {
+            mayLoad.complete(null);
+        }
+
+        assertThat(shown).allMatch(status -> status.running().size() <= 32);
+        await("all to open", () -> cluster.node(4).status().open() == groups.size());
+        assertThat(loads).hasValue(groups.size());
     }
 
     @ParameterizedTest

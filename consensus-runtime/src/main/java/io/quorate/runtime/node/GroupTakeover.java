@@ -99,9 +99,9 @@ final class GroupTakeover {
         return step;
     }
 
-    /** Whether no leader has ever answered, although one has had the time. */
+    /** Whether no leader has ever answered, although one has been asked and has had the time. */
     boolean isSilent() {
-        return confirmed == null && since(begunNanos) >= parts.timeoutNanos();
+        return confirmed == null && isAsking && since(requestedNanos) >= parts.timeoutNanos();
     }
 
     /**
