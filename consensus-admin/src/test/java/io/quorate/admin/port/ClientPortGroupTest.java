@@ -111,9 +111,16 @@ class ClientPortGroupTest {
         assertThat(callers.get(1).result(command("1", callers.get(1).open(), 1))).isEqualTo("6");
     }
 
-    @Test
-    void firstSessionOfAGroupInUseWaitsForAMemberThatWasNeverHeard() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void firstSessionOfAGroupInUseWaitsForAMemberThatIsDown(boolean wasHeard)
+            throws InterruptedException {
         start("raft", 0, 1);
+        if (wasHeard) {
+            start("raft", 2);
+            PortClient.await(() -> !callers.get(0).members().getMembers(2).getAddress().isEmpty());
+            replicas[2].close();
+        }
         assertThat(callers.get(0).result(command("7").setKey("k"))).isEqualTo("7");
 
         Failure refusal = failureOf(callers.get(0)::openOnce);

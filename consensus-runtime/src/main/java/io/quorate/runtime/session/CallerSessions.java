@@ -15,7 +15,7 @@ final class CallerSessions {
 
     /** Hears of the callers' sessions, on the apply thread. */
     interface Listener {
-        /** The group has opened such a session at this position; 0 if a loaded state has one. */
+        /** The group has opened such a session at this position; 0 if a loaded state says so. */
         void onInUse(long position);
 
         /** The sequence number is 0 for an opening, whose session is its tag, and a closing. */
@@ -48,6 +48,7 @@ final class CallerSessions {
 
     Bytes open(SessionCommand.OpenForCaller open, long position) {
         listener.onInUse(position);
+        rows.beginCallers(sessions.nowMillis());
         long id = CallerIds.session(open.tag(), position);
         boolean isOpened =
                 !sessions.contains(id)
@@ -102,7 +103,7 @@ final class CallerSessions {
     }
 
     void onLoaded() {
-        if (sessions.largestCallerSession() != 0) {
+        if (rows.hasCallers()) {
             listener.onInUse(0);
         }
         measure();

@@ -123,14 +123,14 @@ final class CallerSupport {
     }
 
     /**
-     * A member that is up must answer anew, since it may have been rolled back. One that is down
-     * counts as it was last heard; in a new group, which is not being upgraded, also if it never
-     * was.
+     * A member must answer anew, since it may have been rolled back, or be down for that. Only in a
+     * new group, which is not being upgraded, one that is down counts unless it was heard to be
+     * old.
      */
     private boolean isSupportedBy(NodeId member, long waitedNanos) {
         Announcements heard = clocks.announcements();
-        return clocks.connected().contains(member)
-                ? heard.knowsCallers(member, waitedNanos).orElse(false)
-                : heard.knowsCallers(member, Long.MAX_VALUE).orElse(deduplicator.isNewGroup());
+        return (deduplicator.isNewGroup() && !clocks.connected().contains(member))
+                ? heard.knowsCallers(member, Long.MAX_VALUE).orElse(true)
+                : heard.knowsCallers(member, waitedNanos).orElse(false);
     }
 }

@@ -365,7 +365,7 @@ final class Deduplicator {
         captured.add(
                 Map.entry(
                         SessionRows.TIME_KEY,
-                        SessionRows.encodeTime(sessions.nowMillis(), context.needsContext())));
+                        rows.timeRow(sessions.nowMillis(), context.needsContext())));
         for (SessionTable.Session session : sessions.sessions()) {
             captured.add(Map.entry(SessionRows.sessionKey(session.id()), session.encode()));
             session.forEachOutcome(
@@ -393,6 +393,7 @@ final class Deduplicator {
      */
     void load(Map<Bytes, Bytes> stored, List<byte[]> packedKeys) {
         sessions.reset(SessionRows.timeOf(stored));
+        rows.loadFormat(stored);
         keys.clear();
         SessionRows.forEach(
                 stored,

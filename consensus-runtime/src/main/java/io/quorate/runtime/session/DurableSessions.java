@@ -117,8 +117,7 @@ final class DurableSessions implements StateMachine {
     /** Its format depends on the writer, and keeps out a build without versions even at time 0. */
     private Optional<Bytes> timeRow() {
         return deduplicator.isInUse() || context.needsContext()
-                ? Optional.of(
-                        SessionRows.encodeTime(deduplicator.timeMillis(), context.needsContext()))
+                ? Optional.of(rows.timeRow(deduplicator.timeMillis(), context.needsContext()))
                 : Optional.empty();
     }
 

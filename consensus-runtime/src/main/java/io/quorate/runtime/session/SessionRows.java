@@ -53,6 +53,9 @@ final class SessionRows implements SessionTable.Changes {
     /** The format of rows that a build without versions must refuse, since it would drop some. */
     private static final byte VERSION_WITH_CONTEXT = 2;
 
+    /** The format of rows that release 0.5.0 must refuse, since it misapplies callers' sessions. */
+    private static final byte VERSION_WITH_CALLERS = 3;
+
     /**
      * Whether changed rows are tracked. False for an in-memory state machine, whose rows are
      * written only with a snapshot.
@@ -60,6 +63,9 @@ final class SessionRows implements SessionTable.Changes {
     private final boolean tracksChanges;
 
     private Map<Bytes, Optional<Bytes>> changed = new LinkedHashMap<>();
+
+    /** Whether the group has ever applied the opening of a remote caller's session. */
+    private boolean hasCallers;
 
     SessionRows(boolean tracksChanges) {
         this.tracksChanges = tracksChanges;
@@ -139,20 +145,44 @@ final class SessionRows implements SessionTable.Changes {
     }
 
     static Bytes encodeTime(long millis, boolean needsContext) {
-        ByteBuffer out = ByteBuffer.allocate(1 + Long.BYTES);
-        out.put(needsContext ? VERSION_WITH_CONTEXT : VERSION);
-        return Bytes.wrap(out.putLong(millis).array());
+        return encodeTime(needsContext ? VERSION_WITH_CONTEXT : VERSION, millis);
+    }
+
+    private static Bytes encodeTime(byte format, long millis) {
+        return Bytes.wrap(ByteBuffer.allocate(1 + Long.BYTES).put(format).putLong(millis).array());
     }
 
     static long decodeTime(Bytes value) {
-        if (value.get(0) != VERSION && value.get(0) != VERSION_WITH_CONTEXT) {
+        if (value.get(0) < VERSION || value.get(0) > VERSION_WITH_CALLERS) {
             throw new ConsensusError.Mismatch(
                             "format of sessions",
-                            VERSION + " or " + VERSION_WITH_CONTEXT,
+                            VERSION + " to " + VERSION_WITH_CALLERS,
                             "" + value.get(0))
                     .asException();
         }
         return value.asByteBuffer().getLong(1);
+    }
+
+    /** The value of the row {@link #TIME}, in the oldest format that the state allows. */
+    Bytes timeRow(long millis, boolean needsContext) {
+        return hasCallers
+                ? encodeTime(VERSION_WITH_CALLERS, millis)
+                : encodeTime(millis, needsContext);
+    }
+
+    boolean hasCallers() {
+        return hasCallers;
+    }
+
+    /** Changes to the format of a group with remote callers, for good. */
+    void beginCallers(long timeMillis) {
+        hasCallers = true;
+        putTime(timeMillis, true);
+    }
+
+    void loadFormat(Map<Bytes, Bytes> stored) {
+        Bytes time = stored.get(TIME_KEY);
+        hasCallers = time != null && time.get(0) == VERSION_WITH_CALLERS;
     }
 
     /** Returns the changed rows, and forgets them. */
@@ -164,7 +194,7 @@ final class SessionRows implements SessionTable.Changes {
 
     void putTime(long millis, boolean needsContext) {
         if (tracksChanges) {
-            changed.put(TIME_KEY, Optional.of(encodeTime(millis, needsContext)));
+            changed.put(TIME_KEY, Optional.of(timeRow(millis, needsContext)));
         }
     }
 

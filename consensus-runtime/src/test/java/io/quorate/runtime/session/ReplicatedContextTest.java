@@ -177,6 +177,32 @@ class ReplicatedContextTest {
                 .isEqualTo(SessionRows.encodeTime(1_000, true));
     }
 
+    /** Release 0.5.0 refuses only a time row of a format above 2. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStateThatHasHadACallerKeepsAFormatThatOlderBuildsRefuse(boolean isDurable)
+            throws IOException {
+        use(alarms(isDurable, 1, 0));
+        apply(new SessionCommand.Open(1_000, 1_000).encode());
+        assertThat(storedFormat()).isEqualTo(1);
+
+        apply(new SessionCommand.OpenForCaller(1_000, 1_000, CallerIds.tag("bob", 1)).encode());
+        assertThat(storedFormat()).isEqualTo(3);
+
+        apply(new SessionCommand.Open(DAY, 1_000).encode());
+        restore(alarms(isDurable, 2, 0), snapshot());
+        apply(new SessionCommand.Open(2 * DAY, 1_000).encode());
+        assertThat(storedFormat()).isEqualTo(3);
+    }
+
+    private int storedFormat() throws IOException {
+        Map<Bytes, Bytes> rows =
+                state instanceof Alarms.Durable durable
+                        ? durable.rows
+                        : SnapshotWithRows.open(new ByteArrayInputStream(snapshot())).rows();
+        return rows.getOrDefault(SessionRows.TIME_KEY, Bytes.EMPTY).get(0);
+    }
+
     @Test
     void aRestoreOnDiskReadsTheRowsOnceForAllQuestions() throws IOException {
         use(new Alarms.Durable(1, 0));
