@@ -31,6 +31,7 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>consensus-client</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -11,6 +11,7 @@ import io.quorate.api.ReplicaNodeBuilder;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TypedReplica;
 import io.quorate.api.support.OpenParts;
+import java.util.List;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.LazyInitializationExcludeFilter;
@@ -18,6 +19,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
@@ -140,6 +142,14 @@ public class QuorateAutoConfiguration {
         return new LivenessReporter(replica);
     }
 
+    /** Whether a list has an element, be it written as one text or as several. */
+    static boolean isGiven(ConditionContext context, String property) {
+        return !Binder.get(context.getEnvironment())
+                .bind(property, Bindable.listOf(String.class))
+                .orElse(List.of())
+                .isEmpty();
+    }
+
     /**
      * Tests {@code quorate.enabled}. It binds the value as a boolean, as Spring does for
      * configuration properties, so that a misspelled value is an error. By default, only an
@@ -152,10 +162,8 @@ public class QuorateAutoConfiguration {
                     .bind("quorate.enabled", Boolean.class)
                     .orElseGet(
                             () ->
-                                    QuorateClientAutoConfiguration.isGiven(
-                                                    context, "quorate.members")
-                                            || !QuorateClientAutoConfiguration.isGiven(
-                                                    context, "quorate.client.endpoints"));
+                                    isGiven(context, "quorate.members")
+                                            || !isGiven(context, "quorate.client.endpoints"));
         }
     }
 }

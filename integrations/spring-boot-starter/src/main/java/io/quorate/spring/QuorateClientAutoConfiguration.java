@@ -3,19 +3,17 @@ package io.quorate.spring;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteClientBuilder;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.ClassUtils;
 
 /** Creates a {@link RemoteClient} if {@code quorate.client.endpoints} names a replica. */
 @AutoConfiguration
@@ -72,18 +70,18 @@ public class QuorateClientAutoConfiguration {
         }
     }
 
-    /** Whether a list has an element, be it written as one text or as several. */
-    static boolean isGiven(ConditionContext context, String property) {
-        return !Binder.get(context.getEnvironment())
-                .bind(property, Bindable.listOf(String.class))
-                .orElse(List.of())
-                .isEmpty();
-    }
-
     static final class HasEndpoints implements Condition {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return isGiven(context, "quorate.client.endpoints");
+            boolean isGiven = QuorateAutoConfiguration.isGiven(context, "quorate.client.endpoints");
+            if (isGiven
+                    && !ClassUtils.isPresent(
+                            "io.quorate.client.RemoteClient", context.getClassLoader())) {
+                throw PropertyChecks.invalid(
+                        "client.endpoints",
+                        "the remote client is not on the class path; add the dependency io.quorate:consensus-client");
+            }
+            return isGiven;
         }
     }
 }

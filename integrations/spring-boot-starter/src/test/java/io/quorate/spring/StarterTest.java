@@ -324,6 +324,13 @@ class StarterTest {
                                                     .isEqualTo(5);
                                             assertThat(context).doesNotHaveBean(Replica.class);
                                         }));
+        client.withClassLoader(new FilteredClassLoader(RemoteClient.class))
+                .run(
+                        context ->
+                                assertThat(context)
+                                        .getFailure()
+                                        .hasStackTraceContaining(
+                                                "add the dependency io.quorate:consensus-client"));
         client.withPropertyValues("quorate.client.tls-key=key.pem")
                 .run(
                         context ->
