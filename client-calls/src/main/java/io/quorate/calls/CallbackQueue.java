@@ -109,10 +109,18 @@ public final class CallbackQueue {
         boolean started =
                 current.compareAndSet(worker, next)
                         || (worker != null && current.compareAndSet(null, next));
-        if (started) {
-            threads.execute(next);
+        return started && start(next);
+    }
+
+    /** Returns false if the process can have no further thread now; the next check tries again. */
+    private boolean start(Worker worker) {
+        try {
+            threads.execute(worker);
+            return true;
+        } catch (OutOfMemoryError noThread) {
+            current.compareAndSet(worker, null);
+            return false;
         }
-        return started;
     }
 
     private boolean hasSeveral() {
@@ -126,7 +134,12 @@ public final class CallbackQueue {
     /** Schedules a check for a blocked worker, if tasks are queued behind the current one. */
     private void scheduleCheck() {
         if (!isEmpty() && checkScheduled.compareAndSet(false, true)) {
-            checkTimer.execute(this::checkWorker);
+            try {
+                checkTimer.execute(this::checkWorker);
+            } catch (OutOfMemoryError noThread) {
+                // The next wake tries again.
+                checkScheduled.set(false);
+            }
         }
     }
 

@@ -74,7 +74,7 @@ public final class GrpcHost implements ClientHost {
         this.wakeCallbacks = new QueuedOnce(this::onLoop, callbacks::wake);
         if (credentials.tls().isPresent() || credentials.token().isPresent()) {
             timer.scheduleWithFixedDelay(
-                    () -> startWorker(credentials::reload),
+                    () -> runCallback(credentials::reload),
                     RELOAD_SECONDS,
                     RELOAD_SECONDS,
                     TimeUnit.SECONDS);

@@ -7,6 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,6 +45,26 @@ class CallbacksTest {
         awaitAll(behind);
         run(later::countDown);
         run(later::countDown);
+        assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void tasksRunOnceThreadsCanBeStartedAgain() throws InterruptedException {
+        AtomicInteger failures = new AtomicInteger(3);
+        Executor threads =
+                work -> {
+                    if (failures.getAndDecrement() > 0) {
+                        throw new OutOfMemoryError("unable to create native thread");
+                    }
+                    Callbacks.newThread(work).start();
+                };
+        Callbacks limited = new Callbacks(nanos::get, threads, threads);
+        CountDownLatch done = new CountDownLatch(1);
+        limited.add(done::countDown);
+
+        limited.wake(); // Neither the worker nor the check starts.
+        limited.wake(); // Only the check does.
+
         assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
     }
 
