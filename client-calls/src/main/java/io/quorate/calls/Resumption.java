@@ -29,7 +29,8 @@ public final class Resumption {
     private long retryAtNanos;
 
     /**
-     * @param timeoutNanos how long streams may fail, one after the other, without any reply
+     * @param timeoutNanos how long streams may fail, one after the other, without any reply. Each
+     *     node is tried even so, since a silent one may use up that time
      */
     public Resumption(Routes<?> routes, Retries retries, long timeoutNanos) {
         this.routes = routes;
@@ -72,7 +73,10 @@ public final class Resumption {
             failingSinceNanos = now;
         }
         endpoint = routes.followsLeader() ? routes.after(endpoint) : endpoint;
-        if (!retries.allowsRetry(failedAttempts) || now - failingSinceNanos > timeoutNanos) {
+        // The first failure may have ended a stream that worked, so that node is tried again too.
+        boolean hasTriedAll = !routes.followsLeader() || failedAttempts > routes.endpoints().size();
+        if (!retries.allowsRetry(failedAttempts)
+                || (hasTriedAll && now - failingSinceNanos > timeoutNanos)) {
             failedAttempts = 0;
             return false;
         }

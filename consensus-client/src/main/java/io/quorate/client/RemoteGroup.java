@@ -247,10 +247,10 @@ public final class RemoteGroup<C, R> {
      * at another. It fetches only a little more than its subscriber has requested.
      *
      * <p>The feed never completes, and never skips an event. It ends with a {@link
-     * PlaceGoneException} if no replica that answers holds the next event; with {@link
-     * ConsensusError.Timeout} if none has served it for the client's timeout, after which you can
-     * subscribe again at the last place; and with another {@link ConsensusException} if it is
-     * refused, or the client is closed.
+     * PlaceGoneException} if a replica lacks the next event, and no other serves it within the
+     * client's timeout; with {@link ConsensusError.Timeout} if none has served it for the client's
+     * timeout, after which you can subscribe again at the last place; and with another {@link
+     * ConsensusException} if it is refused, or the client is closed.
      */
     public Flow.Publisher<FeedEvent<C, R>> feed(FeedPlace after) {
         Objects.requireNonNull(after, "after");

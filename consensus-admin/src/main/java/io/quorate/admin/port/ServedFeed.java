@@ -7,6 +7,7 @@ import io.quorate.admin.wire.BatchCodec;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineStatus;
 import io.quorate.api.FeedEvent;
 import io.quorate.api.session.CallerFailure;
 import io.quorate.api.support.QueuedOnce;
@@ -43,6 +44,10 @@ final class ServedFeed extends ServedCall {
     private long writtenBytes;
 
     private @Nullable CallerService followed;
+
+    /** The replica's applied position when the last heartbeat was due. */
+    private long applied;
+
     private boolean hasRequest;
     private boolean awaitsEvent;
 
@@ -82,6 +87,7 @@ final class ServedFeed extends ServedCall {
         }
         feeds.open.add(this);
         followed = request.service();
+        applied = followed.status().applied();
         call.sendHeaders(new Metadata());
         request.service().follow(request.after(), new Reader(request.service()), port.loop());
     }
@@ -120,13 +126,18 @@ final class ServedFeed extends ServedCall {
         call.sendMessage(message);
     }
 
-    /** Sends an empty reply while the replica knows a leader, so that silence means trouble. */
+    /**
+     * Sends an empty reply while the replica knows a leader and applies what is decided, so that
+     * silence means trouble.
+     */
     void sendHeartbeat() {
-        if (followed != null
-                && !hasEnded()
-                && batchBytes == 0
-                && call.isReady()
-                && followed.knowsLeader()) {
+        if (followed == null || hasEnded()) {
+            return;
+        }
+        EngineStatus status = followed.status();
+        boolean isStalled = status.applied() == applied && applied < status.decided();
+        applied = status.applied();
+        if (status.leader().isPresent() && !isStalled && batchBytes == 0 && call.isReady()) {
             call.sendMessage(new byte[0]);
         }
     }

@@ -58,6 +58,8 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -121,6 +123,47 @@ class ClientPortTest {
 
     private GroupCaller connect(String token) {
         return new GroupCaller(connect().client().showing(token));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft", "paxos"})
+    void feedHasNoHeartbeatWhileTheStateMachineHangs(String engine) throws Exception {
+        Tally hanging =
+                new Tally() {
+                    @Override
+                    protected String execute(String command) {
+                        tally.release.acquireUninterruptibly(Integer.parseInt(command));
+                        return command;
+                    }
+                };
+        GroupCaller caller = start(builder(hanging, Map.of()).engine(engine));
+        caller.result(command("0").setKey("j"));
+        long applied = hanging.lastApplied();
+        CompletableFuture<String> result =
+                CompletableFuture.supplyAsync(
+                        () -> caller.result(command("1").setKey("k")),
+                        task -> new Thread(task).start());
+        PortClient.await(tally.release::hasQueuedThreads);
+        PortClient.await(() -> replica.engine().status().applied() >= applied);
+        PortClient.await(() -> replica.engine().status().decided() > applied);
+        Iterator<FeedReply> feed = caller.feed(START);
+        CompletableFuture<Void> heartbeat =
+                CompletableFuture.runAsync(
+                        () -> skipToHeartbeat(feed), task -> new Thread(task).start());
+
+        assertThatThrownBy(() -> heartbeat.get(2 * ServedFeed.HEARTBEAT_SECONDS, TimeUnit.SECONDS))
+                .isInstanceOf(TimeoutException.class);
+
+        tally.release.release();
+        assertThat(result.join()).isEqualTo("1");
+        heartbeat.join();
+    }
+
+    private static void skipToHeartbeat(Iterator<FeedReply> feed) {
+        FeedReply reply = feed.next();
+        while (reply.getEntriesCount() > 0) {
+            reply = feed.next();
+        }
     }
 
     private Map<String, String> users(Map<String, Role> roles) throws IOException {

@@ -45,8 +45,8 @@ public final class FeedReader {
     private final Consumer<FeedReader> onEnd;
     private final Resumption resumption;
 
-    /** The endpoints that have failed since one said that the place is gone, with that one. */
-    private final Set<String> tried = new HashSet<>();
+    /** The endpoints that have said that the place is gone, since the last reply. */
+    private final Set<String> lacking = new HashSet<>();
 
     /** The oldest place of the replicas that lack the next entry; null if none has said so. */
     private @Nullable FeedPlace gone;
@@ -114,12 +114,12 @@ public final class FeedReader {
     private void onReply(List<FeedEntry> entries) {
         resumption.onReply(!entries.isEmpty());
         requested--;
+        gone = null;
+        lacking.clear();
         if (entries.isEmpty()) {
             request();
             return;
         }
-        gone = null;
-        tried.clear();
         request.setAfter(entries.get(entries.size() - 1).getPlace());
         watchSilence();
         sink.onEntries(entries);
@@ -142,15 +142,14 @@ public final class FeedReader {
                 && answer.code() == CallerFailure.Code.PLACE_GONE) {
             FeedPlace oldest = answer.oldestPlace();
             gone = gone == null || gone.isAfter(oldest) ? oldest : gone;
+            lacking.add(resumption.endpoint());
         } else if (!failure.isRetryable()) {
             end(calls.exceptionOf(failure));
             return;
         }
-        if (gone != null) {
-            tried.add(resumption.endpoint());
-        }
+
         boolean goesOn = resumption.failOver();
-        if (gone != null && (!goesOn || tried.containsAll(calls.routes().endpoints()))) {
+        if (gone != null && (!goesOn || lacking.containsAll(calls.routes().endpoints()))) {
             end(new PlaceGoneException(FeedPlace.parse(request.getAfter()), gone));
         } else if (goesOn) {
             cancelTimer = host.after(resumption.retryAtNanos() - host.nanoTime(), this::open);

@@ -8,6 +8,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EncodedResult;
 import io.quorate.api.EngineContext;
+import io.quorate.api.EngineStatus;
 import io.quorate.api.FeedEvent;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.NodeId;
@@ -109,9 +110,8 @@ public final class CallerService {
         sessions.clientAddresses().advertise(address);
     }
 
-    /** Whether this replica knows a leader, without which its feed may lag. */
-    public boolean knowsLeader() {
-        return engine.status().leader().isPresent();
+    public EngineStatus status() {
+        return engine.status();
     }
 
     public CompletionStage<Members> members() {
