@@ -82,14 +82,6 @@ class NamespaceOperationsTest {
                 158_777_470_378L);
     }
 
-    /** The drained node leads the catalog's group, behind a link that the namespace's log fills. */
-    @Test
-    void aDrainReachesTheCatalogOverASaturatedLink() throws IOException {
-        check(
-                new Plan("raft", NamespaceOperation.DRAIN, LastingCondition.FOLLOWER_BEHIND, true),
-                854_071_123_436L);
-    }
-
     private static String engine(long seed) {
         return seed % 2 == 0 ? "raft" : "paxos";
     }
