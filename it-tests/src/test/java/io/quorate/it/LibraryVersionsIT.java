@@ -176,8 +176,8 @@ class LibraryVersionsIT {
 
     @Test
     void allCodeLinksWithTheLowestVersions() throws Exception {
-        assertThat(missingLinks("lowest", "(?!kv-grpc).*")).isEmpty();
-        assertThat(missingLinks("lowest-for-clients", "kv-grpc.*")).isEmpty();
+        assertThat(missingLinks("lowest", "(?!kv-grpc|consensus-client).*")).isEmpty();
+        assertThat(missingLinks("lowest-for-clients", "(kv-grpc|consensus-client).*")).isEmpty();
     }
 
     private static List<String> missingLinks(String application, String jarNames) throws Exception {

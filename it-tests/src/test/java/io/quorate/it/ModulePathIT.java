@@ -17,10 +17,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ModulePathIT {
 
     private static final String JARS =
-            "(consensus|transport|admin|kv-(client|protocol|storage|grpc)|grpc|netty|guava|failureaccess|gson|protobuf|zstd|slf4j|jspecify|micrometer|Hdr).*";
+            "(consensus|client-calls|transport|admin|kv-(client|protocol|storage|grpc)|grpc|netty|guava|failureaccess|gson|protobuf|zstd|slf4j|jspecify|micrometer|Hdr).*";
 
     @ParameterizedTest
-    @ValueSource(strings = {"io.quorate.transport.grpc", "io.quorate.admin", "io.quorate.kv.grpc"})
+    @ValueSource(
+            strings = {
+                "io.quorate.transport.grpc",
+                "io.quorate.admin",
+                "io.quorate.client",
+                "io.quorate.kv.grpc"
+            })
     void moduleAloneResolvesWhatGrpcNeeds(String module) throws IOException {
         try (Stream<Path> all = Files.list(Quorate.root().resolve("cli/target/quorate/lib"))) {
             Path[] jars =

@@ -78,9 +78,18 @@ public final class LibraryCheck {
      * does not know the jar with that class, which then keeps Quorate's version and fails to link.
      */
     public LibraryCheck needsWhatGrpcNeedsToConnect() {
-        String channel = "io.netty.channel.epoll.AbstractEpollChannel";
-        return needsWhatGrpcNeeds()
-                .needs(Library.NETTY, () -> Class.forName(channel, true, user.getClassLoader()));
+        return needsWhatGrpcNeeds().needs(Library.NETTY, this::initializeEpoll);
+    }
+
+    /** Without that jar, gRPC uses NIO. */
+    private boolean initializeEpoll() {
+        try {
+            Class.forName(
+                    "io.netty.channel.epoll.AbstractEpollChannel", true, user.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException absent) {
+            return false;
+        }
     }
 
     private Class<?> load(String name) throws ClassNotFoundException {
