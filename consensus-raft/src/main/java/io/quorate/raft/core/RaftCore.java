@@ -296,7 +296,9 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
         if (install.term() > node.term()) {
             receiver.onReceived(from, message, effects);
         }
-        if (install.term() == node.term() && snapshot.position() > node.commitIndex()) {
+        if (install.term() == node.term()
+                && snapshot.position() > node.commitIndex()
+                && SnapshotHeader.isReadable(snapshot.header())) {
             effects.acceptSnapshot();
         }
     }

@@ -29,4 +29,17 @@ record SnapshotHeader(long term, Configuration configuration) {
         return new SnapshotHeader(
                 term, Configuration.decode(bytes.slice(Long.BYTES, bytes.size())));
     }
+
+    /**
+     * Whether {@link #decode} would succeed. A stored snapshot with another header stops every
+     * start.
+     */
+    static boolean isReadable(Bytes bytes) {
+        try {
+            decode(bytes);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
 }

@@ -51,6 +51,19 @@ class SnapshotOffersTest {
     }
 
     @Test
+    void anOfferWithAnUnreadableHeaderIsIgnored() {
+        TestNode node = TestNode.of(3).following(2, 2, 0, 1);
+        SnapshotInfo cut =
+                new SnapshotInfo(9, SNAPSHOT.header().slice(0, SNAPSHOT.header().size() - 1), 1, 0);
+
+        node.step(
+                new Input.SnapshotOffered<>(
+                        NodeId.of(2), new RaftMessage.InstallSnapshot(2, 9, 2), cut));
+        assertThat(node.effects.accepted).isFalse();
+        assertThat(node.offered(2, SNAPSHOT, 2).effects.accepted).isTrue();
+    }
+
+    @Test
     void aNewMemberWaitsForTheFirstSnapshotOfAGroupWithInitialData() {
         TestNode node = TestNode.of(3);
         node.core.mayHaveInitialData();
