@@ -63,6 +63,10 @@ public final class IncrementalSync {
         return unsynced >= stepBytes;
     }
 
+    long stepBytes() {
+        return stepBytes;
+    }
+
     public void sync() throws IOException {
         long startNanos = clock.getAsLong();
         file.sync();

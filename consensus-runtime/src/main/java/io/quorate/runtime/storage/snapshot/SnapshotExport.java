@@ -4,6 +4,8 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.platform.DiskFile;
 import io.quorate.runtime.platform.DiskFullException;
+import io.quorate.runtime.storage.file.BackgroundSync;
+import io.quorate.runtime.storage.file.IncrementalSync;
 import io.quorate.runtime.support.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,12 +32,13 @@ final class SnapshotExport {
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private static final int CHUNK_BYTES = 64 << 10;
+    private static final String THREAD = "snapshot-export";
 
     private final FileSnapshotStore store;
     private final Disk disk;
     private final PublishedSnapshot checkpoint;
     private final String name;
-    private final Thread thread = DaemonThreads.create("snapshot-export", this::run);
+    private final Thread thread = DaemonThreads.create(THREAD, this::run);
 
     private volatile @Nullable PublishedSnapshot stream;
 
@@ -115,11 +118,8 @@ final class SnapshotExport {
         SnapshotInfo info = checkpoint.info();
         store.room().require(checkpoint.copiedBytes());
         DiskFile file = disk.open(name, true);
-        try (InputStream in = store.open(info)) {
-            SnapshotOutput out =
-                    SnapshotOutput.synced(
-                            store, file, SnapshotFormat.stateOffset(info.header().size()));
-            out.copyFrom(in, Long.MAX_VALUE, () -> cancelled);
+        try {
+            SnapshotOutput out = copyTo(file);
             file.close();
             return new PublishedSnapshot(
                     disk,
@@ -131,6 +131,22 @@ final class SnapshotExport {
             file.close();
             disk.remove(name);
             throw e;
+        }
+    }
+
+    /** The file need not be durable. Its syncs only keep the log's from waiting behind it. */
+    private SnapshotOutput copyTo(DiskFile file) throws IOException {
+        SnapshotInfo info = checkpoint.info();
+        try (InputStream in = store.open(info);
+                BackgroundSync sync = new BackgroundSync(new IncrementalSync(file), THREAD)) {
+            SnapshotOutput out =
+                    SnapshotOutput.synced(
+                            store,
+                            file,
+                            SnapshotFormat.stateOffset(info.header().size()),
+                            sync::written);
+            out.copyFrom(in, Long.MAX_VALUE, () -> cancelled);
+            return out;
         }
     }
 

@@ -11,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /** Writes the state of a snapshot to its file, and computes its checksum. */
 final class SnapshotOutput extends OutputStream {
@@ -19,13 +18,18 @@ final class SnapshotOutput extends OutputStream {
     private static final int BUFFER_MIN = 1 << 12;
     private static final int BUFFER_MAX = 1 << 16;
 
+    /** Hears of the bytes that reach the file, and may sync it. */
+    interface WriteListener {
+        void written(long bytes) throws IOException;
+    }
+
     private final FileSnapshotStore store;
     private final DiskFile file;
     private final long stateOffset;
     private final CRC32C crc;
     private ByteBuffer buffer = ByteBuffer.allocate(BUFFER_MIN);
     private long written;
-    private @Nullable IncrementalSync sync;
+    private WriteListener sync = bytes -> {};
     private boolean ended;
 
     /**
@@ -48,8 +52,14 @@ final class SnapshotOutput extends OutputStream {
      * caller performs the final sync.
      */
     static SnapshotOutput synced(FileSnapshotStore store, DiskFile file, long stateOffset) {
+        return synced(store, file, stateOffset, new IncrementalSync(file)::written);
+    }
+
+    /** The same, with another way to sync. */
+    static SnapshotOutput synced(
+            FileSnapshotStore store, DiskFile file, long stateOffset, WriteListener sync) {
         SnapshotOutput out = new SnapshotOutput(store, file, stateOffset, 0, new CRC32C());
-        out.sync = new IncrementalSync(file);
+        out.sync = sync;
         return out;
     }
 
@@ -139,9 +149,7 @@ final class SnapshotOutput extends OutputStream {
                 "the disk left out %d bytes of a snapshot's state",
                 buffer.remaining());
         written += length;
-        if (sync != null) {
-            sync.written(length);
-        }
+        sync.written(length);
         buffer.clear();
         ended = false;
     }
