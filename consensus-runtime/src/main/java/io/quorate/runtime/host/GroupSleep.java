@@ -355,7 +355,8 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
 
     /**
      * Refuses to remove the voters that a group needs since other nodes are down. The core cannot
-     * tell, if its last contact with those is from before a sleep or skipped ticks.
+     * tell, if its last contact with those is from before a sleep or skipped ticks. This counts a
+     * majority, since the core's {@link QuorumRule} fits only the present voters.
      */
     @Override
     public Optional<ConsensusError> refusalOf(MembershipChange change) {
