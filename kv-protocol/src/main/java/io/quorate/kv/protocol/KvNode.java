@@ -31,7 +31,9 @@ public interface KvNode {
      * As {@link #service}, for the calls of a {@link io.quorate.kv.program.BatchProgram}. The
      * leader merges their writes, and the state does not keep small replies. So in the rare case
      * that neither the leader nor this node has applied a write since its start or its last
-     * snapshot from a peer, a retry ends with an unknown outcome. Internal.
+     * snapshot from a peer, a retry ends with an unknown outcome. While this node is behind, the
+     * leader answers queries too, so a reply does not show that this node has applied anything.
+     * Internal.
      *
      * @hidden
      */

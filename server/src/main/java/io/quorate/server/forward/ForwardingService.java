@@ -14,6 +14,11 @@ import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.kv.v1.Freshness;
+import io.quorate.kv.v1.GetRequest;
+import io.quorate.kv.v1.ListColumnFamiliesRequest;
+import io.quorate.kv.v1.QueryRequest;
+import io.quorate.kv.v1.RangeRequest;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.kv.BatchWrites;
@@ -23,6 +28,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
@@ -31,6 +37,9 @@ import java.util.function.Supplier;
 /**
  * Forwards a call to the leader, once, if this node would refuse it because it does not lead. The
  * caller gets the leader's answer. Streams are never forwarded.
+ *
+ * <p>While this node is behind, {@link #to} and {@link #merging} also let the leader answer reads,
+ * which would wait here until the node has caught up.
  */
 public final class ForwardingService implements KvService {
     /**
@@ -42,14 +51,19 @@ public final class ForwardingService implements KvService {
     /** How often a call is tried again while the leader's report is pending: for about 2 s. */
     private static final int REPORT_POLLS_MAX = 100;
 
+    /** Further reads wait at this node, so that their answers fill no queue of the leader. */
+    static final int LEADER_READS_MAX = 256;
+
     /**
      * This node's part of a group.
      *
      * @param redirectsTo the leader, if this node would refuse a write for no other reason
+     * @param isBehind whether the leader should answer the reads that need a fresh state
      * @param timeoutNanos how long the leader may take
      */
     public record GroupParts(
             Supplier<Optional<Member>> redirectsTo,
+            BooleanSupplier isBehind,
             BatchWrites batches,
             PeerForwarding peers,
             long timeoutNanos,
@@ -59,6 +73,7 @@ public final class ForwardingService implements KvService {
     private final MethodTable own;
     private final KvService ownBatches;
     private final IntFunction<String> callersAddress;
+    private final Semaphore leaderReads = new Semaphore(LEADER_READS_MAX);
 
     /**
      * @param own serves the calls at this node
@@ -97,7 +112,9 @@ public final class ForwardingService implements KvService {
             @Override
             public <Q extends Message, A extends Message> CompletionStage<A> call(
                     KvMethod<Q, A> method, Q request) {
-                return new Call<>(method, request, nanosLeft, false).start(own);
+                return isForLeader(request)
+                        ? readAtLeader(method, request, nanosLeft)
+                        : new Call<>(method, request, nanosLeft, false).start(own);
             }
 
             @Override
@@ -127,8 +144,11 @@ public final class ForwardingService implements KvService {
             @Override
             public <Q extends Message, A extends Message> CompletionStage<A> call(
                     KvMethod<Q, A> method, Q request) {
-                return request instanceof WriteRequest write && group.batches().isBatch(write)
-                        ? (CompletionStage<A>) writeBatch(write)
+                if (request instanceof WriteRequest write && group.batches().isBatch(write)) {
+                    return (CompletionStage<A>) writeBatch(write);
+                }
+                return isForLeader(request)
+                        ? readAtLeader(method, request, group::timeoutNanos)
                         : ForwardingService.this.call(method, request);
             }
 
@@ -145,6 +165,49 @@ public final class ForwardingService implements KvService {
                 .start(ownBatches)
                 .exceptionallyCompose(
                         failure -> group.batches().recover(write, KvFailure.of(failure)));
+    }
+
+    private boolean isForLeader(Message request) {
+        return isFreshRead(request) && group.isBehind().getAsBoolean();
+    }
+
+    /**
+     * A read version is not among them, since its caller may go on with stale reads at this node.
+     */
+    private static boolean isFreshRead(Message request) {
+        if (request instanceof GetRequest get) {
+            return isFresh(get.getFreshness());
+        }
+        if (request instanceof RangeRequest range) {
+            return isFresh(range.getFreshness());
+        }
+        if (request instanceof QueryRequest query) {
+            return isFresh(query.getFreshness());
+        }
+        return request instanceof ListColumnFamiliesRequest list && isFresh(list.getFreshness());
+    }
+
+    private static boolean isFresh(Freshness freshness) {
+        return freshness.getKind() != Freshness.Kind.STALE;
+    }
+
+    /** Only a reply of the leader counts. After any failure, the read waits at this node. */
+    private <Q extends Message, A extends Message> CompletionStage<A> readAtLeader(
+            KvMethod<Q, A> method, Q request, LongSupplier nanosLeft) {
+        Call<Q, A> here = new Call<>(method, request, nanosLeft, false);
+        NodeId leader = group.redirectsTo().get().map(Member::id).orElse(null);
+        long timeout = nanosLeft.getAsLong();
+        if (leader == null || timeout <= 0 || !leaderReads.tryAcquire()) {
+            return here.start(own);
+        }
+        return group.peers()
+                .call(leader, method, request, timeout, () -> !leads(leader))
+                .whenComplete((reply, failure) -> leaderReads.release())
+                .exceptionallyCompose(failure -> here.start(own));
+    }
+
+    private boolean leads(NodeId node) {
+        return group.redirectsTo().get().map(Member::id).equals(Optional.of(node));
     }
 
     /** One call, from this node to the leader's answer. */
@@ -222,8 +285,7 @@ public final class ForwardingService implements KvService {
          * which may still know its outcome.
          */
         final boolean isObsoleteAt(NodeId leader) {
-            return isRepeated
-                    && !group.redirectsTo().get().map(Member::id).equals(Optional.of(leader));
+            return isRepeated && !leads(leader);
         }
     }
 

@@ -1,5 +1,6 @@
 /**
- * Passes the calls that only the leader serves from a follower to that leader.
+ * Passes calls from a follower to its leader: those that only the leader serves, and reads while
+ * the follower is behind.
  *
  * <p>Begin at {@link ForwardingService}. {@link PeerForwarding} carries the calls over the peer
  * transport.

@@ -30,6 +30,7 @@ import io.quorate.server.kv.Watches;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.PeerDirectory;
+import io.quorate.server.peer.ReplicaLag;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.program.KeyExpiry;
 import io.quorate.server.program.MemberPrograms;
@@ -81,6 +82,7 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
     private final DatabaseService calls;
     private final BatchWrites batches;
     private final PeerForwarding forwarding;
+    private final ReplicaLag lag;
     private final List<NodeService> services;
 
     /**
@@ -150,6 +152,7 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
                         new BatchWrites.Proposing(programs::of, members::mayMergeCalls, gate),
                         scheduler);
         this.forwarding = new PeerForwarding(config, number, node.transport(), peers, scheduler);
+        this.lag = new ReplicaLag(engine, peers, scheduler);
         this.services =
                 List.of(
                         forwarding,
@@ -221,6 +224,7 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
         return new ForwardingService(
                 new ForwardingService.GroupParts(
                         redirectsTo,
+                        lag::needsLeaderForReads,
                         batches,
                         forwarding,
                         config.engineLimits().proposalTimeout().toNanos(),
@@ -244,6 +248,7 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
     @Override
     public void addTo(NodeInfo.Builder info) {
         disks.addTo(info);
+        lag.addTo(info);
         info.setCallBytesMax(node.config().callLimits().bytesMax());
     }
 
@@ -270,6 +275,10 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
 
     public ConsensusEngine engine() {
         return engine;
+    }
+
+    public ReplicaLag lag() {
+        return lag;
     }
 
     public Clocks clocks() {

@@ -19,6 +19,7 @@ import io.quorate.kv.v1.StatusReply;
 import io.quorate.micrometer.ReplicaMeters;
 import io.quorate.server.backup.BackupValues;
 import io.quorate.server.meter.Meters;
+import io.quorate.server.peer.ReplicaLag;
 import io.quorate.server.status.ConcernKind;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -59,7 +60,7 @@ final class Metrics implements AutoCloseable {
             NodeView view,
             EngineValues engine,
             Meters meters,
-            LearnerLag lag,
+            ReplicaLag lag,
             BackupValues backups) {
         this.requests = new RequestMetrics(meters);
         this.registry = registry;
@@ -98,17 +99,17 @@ final class Metrics implements AutoCloseable {
                 backups::logIntervalSeconds);
     }
 
-    private void bindLag(LearnerLag lag) {
+    private void bindLag(ReplicaLag lag) {
         gauge(
                 "learner.lag.seconds",
                 "The time since this learner last had all that the leader had decided, or has started; NaN for a voter.",
                 Tags.empty(),
-                lag::seconds);
+                lag::learnerSeconds);
         gauge(
                 "learner.lag.positions",
                 "Positions that the leader has reported as decided, and this learner has not applied; NaN for a voter.",
                 Tags.empty(),
-                lag::positions);
+                lag::learnerPositions);
     }
 
     private void bindClocks() {

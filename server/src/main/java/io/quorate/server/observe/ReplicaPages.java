@@ -44,7 +44,6 @@ public final class ReplicaPages implements NodeService {
             NodeView view,
             KvGroup group,
             Meters meters,
-            LearnerLag lag,
             BackupValues backups,
             ClusterTop top,
             Gate gate) {
@@ -62,7 +61,7 @@ public final class ReplicaPages implements NodeService {
                                         Optional.of(group.node().transport()),
                                         backups),
                                 meters,
-                                lag,
+                                group.lag(),
                                 backups);
     }
 

@@ -6,7 +6,7 @@
  *
  * <ul>
  *   <li>Serving: {@code NodeView}, {@code TopPage}, {@code ServerCommands}.
- *   <li>Metrics: {@code EngineValues}, {@code RequestMetrics}, {@code LearnerLag}.
+ *   <li>Metrics: {@code EngineValues}, {@code RequestMetrics}.
  *   <li>The log: {@code ConcernLog} logs the node's concerns.
  * </ul>
  */

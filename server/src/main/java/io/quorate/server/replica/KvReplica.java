@@ -90,7 +90,6 @@ public final class KvReplica implements NodeInfoPart {
                                         status.view,
                                         group,
                                         status.meters,
-                                        status.lag,
                                         new BackupValues(state.backups, home.config()),
                                         status.top,
                                         clients.gate));

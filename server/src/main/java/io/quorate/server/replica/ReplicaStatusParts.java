@@ -14,7 +14,6 @@ import io.quorate.server.meter.KeyCounts;
 import io.quorate.server.meter.Meters;
 import io.quorate.server.meter.NodeHistory;
 import io.quorate.server.observe.ConcernLog;
-import io.quorate.server.observe.LearnerLag;
 import io.quorate.server.observe.NodeView;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.PeerDirectory;
@@ -48,7 +47,6 @@ final class ReplicaStatusParts implements NodeInfoPart {
     final Meters meters;
     final NodeHistory history;
     final ClusterTop top;
-    final LearnerLag lag;
     final DryRuns dryRuns;
     final HealthReports health;
     final NodeView view;
@@ -72,7 +70,6 @@ final class ReplicaStatusParts implements NodeInfoPart {
         // A divergence or a missing program overrides the engine's health.
         this.all = new StatusAssembler(config, report, List.of(divergence, group));
         this.ports = all.add(new OpenPorts(config));
-        this.lag = new LearnerLag(engine, peers, scheduler);
         this.settings =
                 consensus
                         .switchable()
@@ -145,7 +142,6 @@ final class ReplicaStatusParts implements NodeInfoPart {
     @Override
     public void addTo(NodeInfo.Builder info) {
         own.addTo(info);
-        lag.addTo(info);
         settings.ifPresent(part -> part.addTo(info));
     }
 }

@@ -3,6 +3,8 @@ package io.quorate.server.forward;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.program.Programs;
@@ -11,6 +13,8 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.kv.v1.Freshness;
+import io.quorate.kv.v1.GetRequest;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.kv.BatchWrites;
 import io.quorate.server.kv.Failures;
@@ -25,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +49,8 @@ class ForwardingServiceTest {
     private String ownAnswer = NOT_LEADER;
     private String leadersAnswer = DONE;
     private int knownLeader = 2;
+    private Optional<Member> redirectsTo = Optional.empty();
+    private boolean isBehind;
 
     @BeforeEach
     void startNodes(@TempDir Path directory) throws IOException {
@@ -53,7 +60,8 @@ class ForwardingServiceTest {
         service =
                 new ForwardingService(
                         new ForwardingService.GroupParts(
-                                Optional::empty,
+                                () -> redirectsTo,
+                                () -> isBehind,
                                 new BatchWrites(
                                         null,
                                         null,
@@ -92,8 +100,21 @@ class ForwardingServiceTest {
     private MethodTable handlers(String name) {
         MethodTable table = new MethodTable(new Failures(member -> ""));
         table.onCall(KvMethod.WRITE, request -> answer(name, KvMethod.WRITE));
-        table.onCall(KvMethod.GET, request -> answer(name, KvMethod.GET));
+        for (KvMethod<?, ?> read :
+                List.of(
+                        KvMethod.GET,
+                        KvMethod.RANGE,
+                        KvMethod.QUERY,
+                        KvMethod.LIST_COLUMN_FAMILIES,
+                        KvMethod.READ_VERSION)) {
+            serve(table, name, read);
+        }
         return table;
+    }
+
+    private <Q extends Message, A extends Message> void serve(
+            MethodTable table, String name, KvMethod<Q, A> method) {
+        table.onCall(method, request -> answer(name, method));
     }
 
     private <A extends Message> CompletionStage<A> answer(String name, KvMethod<?, A> method) {
@@ -245,5 +266,74 @@ class ForwardingServiceTest {
         knownLeader = 0;
         assertThat(write(service)).isCompletedWithValue(NOT_LEADER);
         assertThat(asked).containsExactly("own");
+    }
+
+    /** Returns the service of a client. */
+    private KvService fallBehind() {
+        ownAnswer = DONE;
+        isBehind = true;
+        redirectsTo = Optional.of(Member.voter(NodeId.of(2), "db2:1"));
+        return service.to(CALLER, () -> false);
+    }
+
+    private static <Q extends Message> CompletableFuture<String> call(
+            KvService at, KvMethod<Q, ?> method) {
+        return call(at, method, method.request());
+    }
+
+    @Test
+    void theLeaderAnswersTheReadsOfANodeWhileThatIsBehind() {
+        for (KvService at : List.of(fallBehind(), service.merging())) {
+            assertThat(call(at, KvMethod.GET)).isCompletedWithValue(DONE);
+            assertThat(call(at, KvMethod.RANGE)).isCompletedWithValue(DONE);
+            assertThat(call(at, KvMethod.QUERY)).isCompletedWithValue(DONE);
+            assertThat(call(at, KvMethod.LIST_COLUMN_FAMILIES)).isCompletedWithValue(DONE);
+        }
+        assertThat(asked).hasSize(8).containsOnly("leader");
+
+        isBehind = false;
+        assertThat(call(service.merging(), KvMethod.GET)).isCompletedWithValue(DONE);
+        assertThat(asked).hasSize(9).endsWith("own");
+    }
+
+    @Test
+    void readsThatDependOnThisNodesStateStayHere() {
+        KvService client = fallBehind();
+        GetRequest.Builder stale = GetRequest.newBuilder();
+        stale.getFreshnessBuilder().setKind(Freshness.Kind.STALE);
+
+        assertThat(call(client, KvMethod.GET, stale.build())).isCompletedWithValue(DONE);
+        assertThat(call(client, KvMethod.READ_VERSION)).isCompletedWithValue(DONE);
+        assertThat(call(service, KvMethod.QUERY)).isCompletedWithValue(DONE);
+        assertThat(asked).containsExactly("own", "own", "own");
+    }
+
+    @Test
+    void aReadThatFailsAtTheLeaderRunsHere() {
+        leadersAnswer = "PROGRAM_MISSING";
+
+        assertThat(call(fallBehind(), KvMethod.QUERY)).isCompletedWithValue(DONE);
+        assertThat(asked).containsExactly("leader", "own");
+    }
+
+    @Test
+    void onlySomeReadsWaitForTheLeaderAndOnlyWhileItLeads() {
+        KvService client = fallBehind();
+        peers.lost = envelope -> true;
+        List<CompletableFuture<String>> reads =
+                Stream.generate(() -> call(client, KvMethod.GET))
+                        .limit(ForwardingService.LEADER_READS_MAX)
+                        .toList();
+        assertThat(asked).isEmpty();
+        assertThat(call(client, KvMethod.GET)).isCompletedWithValue(DONE);
+
+        redirectsTo = Optional.empty();
+        peers.advance(100);
+        assertThat(reads).allSatisfy(read -> assertThat(read).isCompletedWithValue(DONE));
+        assertThat(asked).containsOnly("own");
+
+        peers.lost = envelope -> false;
+        assertThat(call(fallBehind(), KvMethod.GET)).isCompletedWithValue(DONE);
+        assertThat(asked).endsWith("leader");
     }
 }

@@ -42,15 +42,23 @@ record HealthRead(KvNode node, EtcdStore store) {
         return node.writeObstacle()
                 .thenCompose(
                         obstacle ->
-                                obstacle.isEmpty()
-                                        ? store.range(request)
-                                        : unlessStored(obstacle.get()));
+                                obstacle.isEmpty() ? readOwnState() : unlessStored(obstacle.get()));
+    }
+
+    /**
+     * Scripts wait for this check between restarts, so the leader must not answer it for a node
+     * that lags.
+     */
+    private CompletableFuture<RangeResponse> readOwnState() {
+        return store.confirmRevision()
+                .thenCompose(
+                        caughtUp -> store.range(CHECK.toBuilder().setSerializable(true).build()));
     }
 
     private CompletableFuture<RangeResponse> deny(Optional<WriteObstacle> obstacle) {
         return obstacle.isPresent()
                 ? CompletableFuture.failedFuture(error(obstacle.get()))
-                : store.range(CHECK)
+                : readOwnState()
                         .thenCompose(
                                 read ->
                                         CompletableFuture.failedFuture(

@@ -187,7 +187,10 @@ public interface EtcdStore extends AutoCloseable {
     /** Raises the revision of the {@link #header} to one that another replica has returned. */
     void observeRevision(long revision);
 
-    /** Raises the revision of the {@link #header} to the cluster's, with a linearizable read. */
+    /**
+     * Raises the revision of the {@link #header} to the cluster's, with a linearizable read of this
+     * node's own state.
+     */
     CompletableFuture<?> confirmRevision();
 
     /** Whether this node knows a leader now. */

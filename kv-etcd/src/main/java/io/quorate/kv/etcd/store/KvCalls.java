@@ -259,7 +259,7 @@ final class KvCalls {
     CompletableFuture<StoreHash> hash(long revision) {
         Selection all = Selection.of(KeySpan.ALL, Selection.Detail.VALUES);
         return read(
-                () -> routes.readStale(new Request.Range(all, Math.max(0, revision))),
+                () -> routes.readOwnState(new Request.Range(all, Math.max(0, revision))),
                 result -> {
                     Result.Part first = Errors.unlessRefused(result, Result.Part.class);
                     return reads.hash(all, first)

@@ -73,7 +73,9 @@ final class Routes {
                         loops.scans(),
                         call -> afterSpooling(loops.scans(), () -> scanning.query(call)));
         this.comparisons = reading(loops.scans(), scanning::search);
-        this.confirmations = reading(loops.scans(), scanning::query);
+        // Unlike the service for batches, this one never lets the leader answer.
+        ProgramCalls confirming = new ProgramCalls(node.service(), loops.scans());
+        this.confirmations = reading(loops.scans(), confirming::query);
         this.staleReads = localScans(loops.scans());
         this.laterParts = localScans(loops.scans());
         this.watches =
@@ -279,15 +281,25 @@ final class Routes {
      * which the client may have from another node.
      */
     CompletableFuture<Result> readStale(Request request) {
+        return readStale(request, () -> read(request, false));
+    }
+
+    /** As {@link #readStale}, but waits for this node where the leader would answer instead. */
+    CompletableFuture<Result> readOwnState(Request request) {
+        return readStale(request, () -> confirmations.offer(request));
+    }
+
+    private CompletableFuture<Result> readStale(
+            Request request, Supplier<CompletableFuture<Result>> linearizable) {
         if (!revisions.isConfirmed() || revisions.applied() < revisions.known()) {
-            return read(request, false);
+            return linearizable.get();
         }
         return staleReads
                 .offer(request)
                 .thenCompose(
                         result ->
                                 result == Result.Refusal.FUTURE_REVISION
-                                        ? read(request, false)
+                                        ? linearizable.get()
                                         : CompletableFuture.completedFuture(result));
     }
 

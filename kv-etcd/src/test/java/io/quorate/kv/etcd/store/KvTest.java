@@ -464,4 +464,38 @@ class KvTest {
         assertThat(node.await(store.hash(revision)))
                 .isEqualTo(new StoreHash(hash, revision, revision));
     }
+
+    @Test
+    void aNodeThatIsBehindReadsAtTheLeaderButHashesItsOwnKeys() {
+        node.put("k", "own");
+        StoreHash own = node.await(store.hash(0));
+        node.leader = new VirtualNode();
+        node.leader.put("k", "first");
+        node.leader.put("k", "second");
+
+        assertThat(node.range(VirtualNode.prefix("k")).getKvs(0).getValue().toStringUtf8())
+                .isEqualTo("second");
+        assertThat(
+                        node.range(VirtualNode.prefix("k").setSerializable(true))
+                                .getKvs(0)
+                                .getValue()
+                                .toStringUtf8())
+                .isEqualTo("second");
+        assertThat(node.await(store.hash(0))).isEqualTo(own);
+    }
+
+    @Test
+    void theHealthCheckOfANodeThatIsBehindWaitsForThatNode() {
+        ServedNode served = new ServedNode();
+        served.node.leader = new VirtualNode();
+        served.node.isSilent = true;
+
+        assertThat(served.call("root", "Range", "key: 'other'").hasEnded).isTrue();
+        ServedNode.Exchange check = served.call("root", "Range", "key: 'health'");
+        assertThat(check.hasEnded).isFalse();
+
+        served.node.isSilent = false;
+        served.node.pass(Duration.ofSeconds(2));
+        assertThat(check.replies).hasSize(1);
+    }
 }

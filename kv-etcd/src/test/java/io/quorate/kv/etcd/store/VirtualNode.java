@@ -78,6 +78,9 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
     /** If set, the service answers no call. */
     boolean isSilent;
 
+    /** If set, it answers the queries of the service for batches, as while this node is behind. */
+    VirtualNode leader;
+
     ServingState servingState = ServingState.SERVING;
 
     /** The work after which a call fails. */
@@ -259,15 +262,19 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
         }
     }
 
-    // The reply has the type that belongs to the request.
-    @SuppressWarnings("unchecked")
     @Override
     public <Q extends Message, A extends Message> CompletionStage<A> call(
             KvMethod<Q, A> method, Q request) {
         attempts++;
         return isSilent
                 ? new CompletableFuture<>()
-                : CompletableFuture.supplyAsync(() -> (A) serve(request), this);
+                : CompletableFuture.supplyAsync(() -> answer(method, request), this);
+    }
+
+    // The reply has the type that belongs to the request.
+    @SuppressWarnings("unchecked")
+    private <Q extends Message, A extends Message> A answer(KvMethod<Q, A> method, Q request) {
+        return (A) method.reply().getClass().cast(serve(request));
     }
 
     private Message serve(Message request) {
@@ -326,6 +333,27 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
     @Override
     public KvService service() {
         return this;
+    }
+
+    @Override
+    public KvService batchService() {
+        return new KvService() {
+            @Override
+            public <Q extends Message, A extends Message> CompletionStage<A> call(
+                    KvMethod<Q, A> method, Q request) {
+                boolean isForLeader = leader != null && method == KvMethod.QUERY;
+                return isForLeader
+                        ? CompletableFuture.supplyAsync(
+                                () -> leader.answer(method, request), VirtualNode.this)
+                        : VirtualNode.this.call(method, request);
+            }
+
+            @Override
+            public <Q extends Message, A extends Message> KvStream open(
+                    KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+                throw new UnsupportedOperationException();
+            }
+        };
     }
 
     @Override

@@ -1,26 +1,29 @@
-package io.quorate.server.observe;
+package io.quorate.server.peer;
 
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
-import io.quorate.server.peer.NodeInfoPart;
-import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.thread.Scheduler;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * How far this node is behind the cluster, if it is a learner. The leader tells its peers each
- * second what it has decided, beside the log, which may wait for a slow link. The learner was up to
- * date at the time of the last such report whose position it has applied. So the lag stays small in
- * an idle cluster, grows without reports, and depends on no wall clock. Thread-safe.
+ * How far this replica is behind its leader. The leader tells its peers each second what it has
+ * decided, beside the log, which may wait for a slow link. The replica was up to date at the time
+ * of the last such report whose position it has applied. So the lag stays small in an idle cluster,
+ * grows without reports, and depends on no wall clock. Thread-safe.
  */
-public final class LearnerLag implements NodeInfoPart {
+public final class ReplicaLag implements NodeInfoPart {
 
     /** Beyond this many reports that wait, later ones replace the last. */
     private static final int MARKS_MAX = 3_600;
+
+    /** A replica that keeps up has applied a reported position well within this time. */
+    private static final long BEHIND_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** A position that the leader has reported, and when. */
     private record Mark(long position, long nanos) {}
@@ -31,14 +34,26 @@ public final class LearnerLag implements NodeInfoPart {
     /** The reports that the state has yet to reach, oldest first. */
     private final Deque<Mark> marks = new ArrayDeque<>();
 
+    /** The first of the marks, for readers without the lock. */
+    private volatile @Nullable Mark oldest;
+
     private long upToDateNanos;
 
-    public LearnerLag(ConsensusEngine engine, PeerDirectory peers, Scheduler scheduler) {
+    /** The applied position at the last mark. */
+    private long markedApplied;
+
+    /** The fewest positions that were missing at any mark, since the replica last had them all. */
+    private long smallestGap;
+
+    /** Whether it applies its log, but has a wider gap than before. */
+    private boolean isLosingGround;
+
+    public ReplicaLag(ConsensusEngine engine, PeerDirectory peers, Scheduler scheduler) {
         this(engine::status, scheduler::nanoTime);
         peers.onReport((peer, info) -> onReport(info));
     }
 
-    LearnerLag(Supplier<EngineStatus> engine, LongSupplier nanoTime) {
+    ReplicaLag(Supplier<EngineStatus> engine, LongSupplier nanoTime) {
         this.engine = engine;
         this.nanoTime = nanoTime;
         this.upToDateNanos = nanoTime.getAsLong();
@@ -60,6 +75,11 @@ public final class LearnerLag implements NodeInfoPart {
     }
 
     private synchronized void mark(long position, EngineStatus status) {
+        dropReached(status);
+        long gap = position - status.applied();
+        smallestGap = marks.isEmpty() ? gap : Math.min(smallestGap, gap);
+        isLosingGround = gap > smallestGap && status.applied() > markedApplied;
+        markedApplied = status.applied();
         if (marks.size() == MARKS_MAX) {
             marks.removeLast();
         }
@@ -71,13 +91,34 @@ public final class LearnerLag implements NodeInfoPart {
         while (!marks.isEmpty() && marks.getFirst().position() <= status.applied()) {
             upToDateNanos = marks.removeFirst().nanos();
         }
+        oldest = marks.peekFirst();
         if (status.leading()) {
             upToDateNanos = nanoTime.getAsLong();
         }
     }
 
+    /**
+     * Whether a fresh read would have to wait here, so that the leader should answer it. Not while
+     * the replica loses ground: the answers would take the link from its log, and it might never
+     * catch up. Cheap enough to call for each read.
+     */
+    public boolean needsLeaderForReads() {
+        if (!isOverdue(oldest)) {
+            return false;
+        }
+        EngineStatus status = engine.get();
+        synchronized (this) {
+            dropReached(status);
+            return isOverdue(oldest) && !isLosingGround;
+        }
+    }
+
+    private boolean isOverdue(@Nullable Mark mark) {
+        return mark != null && nanoTime.getAsLong() - mark.nanos() >= BEHIND_NANOS;
+    }
+
     /** The time since the node was last known to be up to date, or has started; NaN for a voter. */
-    double seconds() {
+    public double learnerSeconds() {
         EngineStatus status = engine.get();
         synchronized (this) {
             dropReached(status);
@@ -86,7 +127,7 @@ public final class LearnerLag implements NodeInfoPart {
     }
 
     /** The positions of the leader's last report that are not applied; NaN for a voter. */
-    double positions() {
+    public double learnerPositions() {
         EngineStatus status = engine.get();
         synchronized (this) {
             long reported = marks.isEmpty() ? 0 : marks.getLast().position();
