@@ -105,6 +105,14 @@ public class FakeNode implements KvNode, KvService {
     /** Whether replies come before their events, as at a follower that forwards its calls. */
     boolean lags;
 
+    /** Whether the leader answers the queries of the service for batches. */
+    boolean forwardsReads;
+
+    /**
+     * Whether the running query is the leader's, so that this node's listeners hear nothing of it.
+     */
+    private boolean isAtLeader;
+
     /** Gets the argument of each call that goes through the log, one character for each byte. */
     Consumer<String> onWrite = units -> {};
 
@@ -198,6 +206,9 @@ public class FakeNode implements KvNode, KvService {
         }
 
         private void pass(Consumer<ProgramListener> call) {
+            if (isAtLeader) {
+                return;
+            }
             unsent.add(call);
             if (!lags) {
                 catchUp();
@@ -344,6 +355,32 @@ public class FakeNode implements KvNode, KvService {
     public <Q extends Message, A extends Message> CompletionStage<A> call(
             KvMethod<Q, A> method, Q request) {
         return (CompletionStage<A>) answer(request);
+    }
+
+    @Override
+    public KvService batchService() {
+        KvService own = service();
+        return new KvService() {
+            @Override
+            public <Q extends Message, A extends Message> CompletionStage<A> call(
+                    KvMethod<Q, A> method, Q request) {
+                if (!forwardsReads || method != KvMethod.QUERY) {
+                    return own.call(method, request);
+                }
+                isAtLeader = true;
+                try {
+                    return own.call(method, request);
+                } finally {
+                    isAtLeader = false;
+                }
+            }
+
+            @Override
+            public <Q extends Message, A extends Message> KvStream open(
+                    KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+                return own.open(method, request, sink);
+            }
+        };
     }
 
     private synchronized CompletionStage<Message> answer(Message request) {

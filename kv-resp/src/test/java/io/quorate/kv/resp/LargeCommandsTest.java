@@ -116,6 +116,15 @@ class LargeCommandsTest {
     }
 
     @Test
+    void aNodeThatForwardsReadsComputesALargeReplyItself() {
+        String value = text(5 * MIB);
+        client.ask(request("set", "k", value));
+        node.forwardsReads = true;
+
+        assertSame(client.ask("strlen k", "get k"), ":" + 5 * MIB + " " + bulk(value));
+    }
+
+    @Test
     void whatNeverLeavesAScriptIsNoReply() {
         fillQueue(12);
         assertThat(

@@ -20,7 +20,7 @@ public final class Batchers {
     private static final int FRAMING_BYTES = 384;
 
     private final StoppableLoop loop;
-    private final FailedCalls failedCalls;
+    private final FailedCalls failedCalls = new FailedCalls();
     private final Batcher writes;
     private final Batcher reads;
     private final Batcher searches;
@@ -49,8 +49,7 @@ public final class Batchers {
         this.loop = new StoppableLoop(executor, node);
         int bytesMax = Math.min(BATCH_BYTES_MAX, node.limits().commandBytesMax() / 2);
         this.unitBytesMax = node.limits().commandBytesMax() - FRAMING_BYTES;
-        this.failedCalls = new FailedCalls(service);
-        ProgramCalls calls = kind.apply(failedCalls, loop);
+        ProgramCalls calls = kind.apply(failedCalls.of(service), loop);
 
         this.writes =
                 new Batcher(
@@ -73,11 +72,12 @@ public final class Batchers {
                         () -> bytesMax,
                         batch -> calls.search(batch.call()),
                         () -> false);
+        // A large reply comes from this node's replica, so the leader must not answer its query.
         LargeCall.Route route =
                 new LargeCall.Route(
                         node,
                         loop,
-                        kind.apply(failedCalls, loop),
+                        kind.apply(failedCalls.of(node.service()), loop),
                         gate,
                         Math.min(bytesMax, unitBytesMax / 2));
         this.large =
