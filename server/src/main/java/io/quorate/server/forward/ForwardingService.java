@@ -51,8 +51,11 @@ public final class ForwardingService implements KvService {
     /** How often a call is tried again while the leader's report is pending: for about 2 s. */
     private static final int REPORT_POLLS_MAX = 100;
 
-    /** Further reads wait at this node, so that their answers fill no queue of the leader. */
+    /** Further reads wait at this node, which limits the replies that queue at the leader. */
     static final int LEADER_READS_MAX = 256;
+
+    /** A range counts as this many reads, since its reply may have megabytes. */
+    static final int READS_PER_RANGE = 32;
 
     /**
      * This node's part of a group.
@@ -197,12 +200,13 @@ public final class ForwardingService implements KvService {
         Call<Q, A> here = new Call<>(method, request, nanosLeft, false);
         NodeId leader = group.redirectsTo().get().map(Member::id).orElse(null);
         long timeout = nanosLeft.getAsLong();
-        if (leader == null || timeout <= 0 || !leaderReads.tryAcquire()) {
+        int reads = method == KvMethod.RANGE ? READS_PER_RANGE : 1;
+        if (leader == null || timeout <= 0 || !leaderReads.tryAcquire(reads)) {
             return here.start(own);
         }
         return group.peers()
                 .call(leader, method, request, timeout, () -> !leads(leader))
-                .whenComplete((reply, failure) -> leaderReads.release())
+                .whenComplete((reply, failure) -> leaderReads.release(reads))
                 .exceptionallyCompose(failure -> here.start(own));
     }
 

@@ -42,7 +42,10 @@ public final class ReplicaLag implements NodeInfoPart {
     /** The applied position at the last mark. */
     private long markedApplied;
 
-    /** The fewest positions that were missing at any mark, since the replica last had them all. */
+    /**
+     * The fewest positions that were missing at any mark, since the replica last had them all, or
+     * got a snapshot.
+     */
     private long smallestGap;
 
     /** Whether it applies its log, but has a wider gap than before. */
@@ -77,7 +80,8 @@ public final class ReplicaLag implements NodeInfoPart {
     private synchronized void mark(long position, EngineStatus status) {
         dropReached(status);
         long gap = position - status.applied();
-        smallestGap = marks.isEmpty() ? gap : Math.min(smallestGap, gap);
+        boolean startsAnew = marks.isEmpty() || status.snapshotPosition() > markedApplied;
+        smallestGap = startsAnew ? gap : Math.min(smallestGap, gap);
         isLosingGround = gap > smallestGap && status.applied() > markedApplied;
         markedApplied = status.applied();
         if (marks.size() == MARKS_MAX) {

@@ -336,4 +336,16 @@ class ForwardingServiceTest {
         assertThat(call(fallBehind(), KvMethod.GET)).isCompletedWithValue(DONE);
         assertThat(asked).endsWith("leader");
     }
+
+    @Test
+    void fewerRangesWaitForTheLeader() {
+        KvService client = fallBehind();
+        peers.lost = envelope -> true;
+        for (int i = 0;
+                i < ForwardingService.LEADER_READS_MAX;
+                i += ForwardingService.READS_PER_RANGE) {
+            assertThat(call(client, KvMethod.RANGE)).isNotDone();
+        }
+        assertThat(call(client, KvMethod.RANGE)).isCompletedWithValue(DONE);
+    }
 }

@@ -19,6 +19,7 @@ class ReplicaLagTest {
 
     private long seconds;
     private long applied = 5;
+    private long snapshot;
     private Member.Role role = Member.Role.LEARNER;
     private final ReplicaLag lag =
             new ReplicaLag(this::status, () -> TimeUnit.SECONDS.toNanos(seconds));
@@ -37,7 +38,7 @@ class ReplicaLagTest {
                 1,
                 applied,
                 applied,
-                0,
+                snapshot,
                 members,
                 List.of(),
                 Optional.empty());
@@ -106,6 +107,11 @@ class ReplicaLagTest {
     void aReplicaThatWaitsForASnapshotNeedsTheLeaderHoweverItsGapGrows() {
         assertThat(needsLeaderAfter(5, 100)).isTrue();
         assertThat(needsLeaderAfter(5, 900)).isTrue();
+
+        snapshot = 100;
+        assertThat(needsLeaderAfter(100, 1_000)).isTrue();
+        assertThat(needsLeaderAfter(400, 1_100)).isTrue();
+        assertThat(needsLeaderAfter(410, 1_200)).isFalse();
     }
 
     @Test
