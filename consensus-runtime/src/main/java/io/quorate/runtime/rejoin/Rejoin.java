@@ -17,6 +17,7 @@ import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.rejoin.RejoinMessages.Standing;
 import io.quorate.runtime.rejoin.SourceCalls.Offer;
 import io.quorate.runtime.transfer.TransferTimer;
 import java.io.IOException;
@@ -124,7 +125,9 @@ public final class Rejoin implements AutoCloseable {
     }
 
     private CompletionStage<Boolean> onSurveyed(Survey.Result found) {
-        if (found.isFinal() || !found.hasSilentPeer()) {
+        Standing standing = found.standing();
+        boolean awaitsElection = standing.isLearner() && standing.leader().isEmpty();
+        if (found.isFinal() || !found.hasSilentPeer() || awaitsElection) {
             return follow(found);
         }
         Loss known = loss.in(history.answer());

@@ -8,9 +8,13 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageProvider;
+import io.quorate.api.Transport;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
+import io.quorate.runtime.host.BootTokens;
+import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.rejoin.Loss;
+import io.quorate.runtime.rejoin.Rejoin;
 import io.quorate.runtime.rejoin.RejoinHost;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Rebuild;
@@ -21,10 +25,13 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +89,65 @@ class OldPeersTest {
             assertThat(config.dataDirectory().resolve("set-aside-1/consensus")).isDirectory();
             nodes.start(3);
             nodes.awaitApplied(3, client.put("default", KEY, KEY).join());
+        }
+    }
+
+    @Test
+    void aSilentPeerDuringAnElectionIsNotTakenForAnOldOne(@TempDir Path directory)
+            throws Exception {
+        try (TestNodes nodes =
+                        TestNodes.ledByFirst(
+                                directory,
+                                3,
+                                "consensus.engine=raft",
+                                "consensus.storage=wal",
+                                "server.admin=local");
+                KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))));
+                KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))))) {
+            Loss loss =
+                    new Loss(
+                            Optional.of(client.status(false).join().getHistory()),
+                            true,
+                            Optional.empty());
+            nodes.stop(3);
+            admin.demote(NodeId.of(3), OptionalLong.empty(), true);
+            nodes.stop(2);
+            TestNodes.await(() -> nodes.node(1).engineStatus().orElseThrow().leader().isEmpty());
+            NodeConfig config = nodes.config(3);
+            LostFolder folder = new LostFolder(new NodeParts(config), new RepairProbes(config));
+            List<String> calls = new CopyOnWriteArrayList<>();
+            RejoinHost watched =
+                    proxy(
+                            RejoinHost.class,
+                            (host, method, arguments) -> {
+                                calls.add(method.getName());
+                                return method.invoke(folder, arguments);
+                            });
+
+            try (Rejoin rejoin =
+                    new Rejoin(
+                            watched,
+                            loss,
+                            UUID.randomUUID(),
+                            Lanes.withThreads("rejoin-3"),
+                            Runnable::run)) {
+                CompletionStage<Boolean> hasJoined;
+                try (Transport silent =
+                        new NodeParts(nodes.config(2))
+                                .connect(BootTokens.of(UUID.randomUUID()), "raft")) {
+                    silent.start();
+                    hasJoined = rejoin.start();
+                    // Each survey asks for the members, and so does the constructor.
+                    TestNodes.await(
+                            () ->
+                                    Collections.frequency(calls, "members") > 2
+                                            || calls.contains("rejoinThroughOldPeers"));
+                }
+                nodes.start(2);
+
+                assertThat(hasJoined.toCompletableFuture().join()).isTrue();
+            }
+            assertThat(calls).doesNotContain("rejoinThroughOldPeers");
         }
     }
 
