@@ -39,13 +39,10 @@ final class SnapshotRoom {
     void require(long moreBytes) throws DiskFullException {
         long spare = bytes();
         if (moreBytes > spare) {
+            // These words make it a Shortage, for which a start waits.
             throw disk.full(
-                    disk.description()
-                            + " has space for "
-                            + spare
-                            + " bytes of snapshots, and "
-                            + moreBytes
-                            + " are to come");
+                    "no space left in %s: it has space for %d bytes of snapshots, and %d are to come"
+                            .formatted(disk.description(), spare, moreBytes));
         }
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore.Draft;
 import io.quorate.api.SnapshotStore.Held;
+import io.quorate.api.support.Shortage;
 import io.quorate.runtime.storage.TestDisk;
 import io.quorate.runtime.storage.wal.Redundancy;
 import java.io.IOException;
@@ -129,6 +130,7 @@ class SnapshotFailuresTest {
                 .satisfies(full -> assertThat(full.getSuppressed()).hasSize(1));
         assertThatThrownBy(() -> store.receive(LARGE))
                 .hasMessageContaining("has space for 0 bytes")
+                .matches(Shortage::isDiskFull)
                 .satisfies(full -> assertThat(full.getSuppressed()).hasSize(1));
     }
 
