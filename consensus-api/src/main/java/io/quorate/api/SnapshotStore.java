@@ -35,6 +35,24 @@ public interface SnapshotStore {
     }
 
     /**
+     * Internal. Keeps the snapshots up to this position from all peers, since the state that they
+     * were taken from may be wrong. It lasts until the storage is closed.
+     *
+     * @hidden
+     */
+    default void withholdUpTo(long position) {}
+
+    /**
+     * Internal. Whether no peer can get the current snapshot, so that one which needs a snapshot
+     * must wait for the next.
+     *
+     * @hidden
+     */
+    default boolean isUnfitForPeers() {
+        return isDamaged();
+    }
+
+    /**
      * The current snapshot as a stream, to be offered to a peer. A checkpoint is exported first, in
      * the background: this call starts the export, and returns empty until it has finished. Also
      * empty if the snapshot {@linkplain #isDamaged is damaged}.

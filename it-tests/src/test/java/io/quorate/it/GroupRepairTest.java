@@ -5,16 +5,20 @@ import static io.quorate.it.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.LogListener;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
+import io.quorate.api.Replica;
 import io.quorate.api.ReplicaLog;
 import io.quorate.api.ReplicaNode;
 import io.quorate.it.ReplicaGroup.Journal;
+import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.group.Group;
 import io.quorate.runtime.node.StoppedReplica;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +34,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damaged and lost files of a {@link ReplicaNode}. */
 @Tag("slow")
@@ -177,25 +183,67 @@ class GroupRepairTest {
 
     @Test
     void damagedSnapshotsAreFetchedWhenTheirGroupsOpen() throws IOException {
-        List<Path> snapshots = new ArrayList<>();
         for (int group = 0; group < 2; group++) {
             join(cluster.replica(3, group).engine().snapshot());
         }
         cluster.stop(3);
-        try (Stream<Path> files = Files.list(cluster.folder(3))) {
-            files.filter(file -> file.getFileName().toString().startsWith("snapshot-"))
-                    .forEach(snapshots::add);
-        }
-        assertThat(snapshots).hasSize(2);
-        for (Path snapshot : snapshots) {
-            byte[] bytes = Files.readAllBytes(snapshot);
-            bytes[bytes.length / 2] ^= 1;
-            Files.write(snapshot, bytes);
-        }
+        damageSnapshotsOfThirdNode(2);
 
         cluster.reopen(3);
 
         assertIntact();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noSnapshotIsFetchedFromADivergedReplica(boolean hasRestarted) throws IOException {
+        Journal wrong = new Journal();
+        cluster.stop(1);
+        Replica diverged = cluster.start(1).open(0, wrong);
+        join(diverged.read(() -> wrong.commands.set(0, "wrong")));
+        join(cluster.replica(3, 0).engine().snapshot());
+        join(diverged.typed(wrong).submit("third"));
+        join(diverged.read(() -> 0));
+        join(diverged.engine().snapshot());
+        assertThat(cluster.commandsAt(2, 0)).hasSize(3);
+        join(cluster.replica(2, 0).engine().snapshot());
+        ConsensusError.Diverged why = new ConsensusError.Diverged(1, Bytes.EMPTY, Bytes.EMPTY);
+        DivergenceMark.in(Group.of(diverged).context().storage(), 0).set(why);
+        Group.of(diverged).stopFor(why);
+        if (hasRestarted) {
+            cluster.stop(1);
+            cluster.start(1);
+        }
+        cluster.stop(2);
+        cluster.stop(3);
+        damageSnapshotsOfThirdNode(1);
+
+        ReplicaNode damaged = cluster.start(3);
+        Journal repaired = cluster.newJournal(3, 0);
+        CompletableFuture<Replica> opened =
+                CompletableFuture.supplyAsync(
+                        () -> damaged.open(0, repaired), task -> new Thread(task).start());
+        await("several messages of node 1", () -> damaged.links().get(0).received() > 20);
+        assertThat(opened).isNotDone();
+
+        cluster.reopen(2);
+        join(opened);
+        assertThat(cluster.commandsAt(3, 0)).containsExactly("precious command", "later", "third");
+    }
+
+    private void damageSnapshotsOfThirdNode(int count) throws IOException {
+        List<Path> snapshots = new ArrayList<>();
+        try (Stream<Path> files = Files.list(cluster.folder(3))) {
+            files.filter(file -> file.getFileName().toString().startsWith("snapshot-"))
+                    .forEach(snapshots::add);
+        }
+        assertThat(snapshots).hasSize(count);
+        for (Path snapshot : snapshots) {
+            byte[] bytes = Files.readAllBytes(snapshot);
+            // The middle of so small a file is padding.
+            bytes[bytes.length - 1] ^= 1;
+            Files.write(snapshot, bytes);
+        }
     }
 
     @Test

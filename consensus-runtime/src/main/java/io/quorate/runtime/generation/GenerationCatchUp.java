@@ -155,7 +155,7 @@ final class GenerationCatchUp {
                             && !current.isRestored()
                             && ensureSnapshotHasCurrentMembers();
             SnapshotStore store = factory.stores().snapshots(current);
-            if (offers && store.isDamaged()) {
+            if (offers && store.isUnfitForPeers()) {
                 succession.active().engine().snapshot();
             }
             Optional<SnapshotInfo> snapshot =

@@ -17,6 +17,7 @@ import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotInfo;
+import io.quorate.api.SnapshotStore;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.OpenParts;
 import io.quorate.api.support.SpoolFolder;
@@ -454,8 +455,16 @@ public final class Group implements AutoCloseable {
         return concerns.stream().flatMap(source -> source.get().stream()).toList();
     }
 
+    /** The snapshots of the engine that serves; empty before the start. */
+    public Optional<SnapshotStore> snapshots() {
+        return switchable.flatMap(running -> running.generation().map(running::snapshots));
+    }
+
     /** Stops the replica for an error that another part of the node has found. */
     public void stopFor(ConsensusError error) {
+        if (error instanceof ConsensusError.Diverged) {
+            snapshots().ifPresent(store -> store.withholdUpTo(Long.MAX_VALUE));
+        }
         sessions.ifPresent(running -> running.fail(error));
         engine.stopFor(error);
     }

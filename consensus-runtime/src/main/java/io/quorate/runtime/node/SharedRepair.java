@@ -7,6 +7,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Transport;
+import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.repair.GapRepair;
 import io.quorate.runtime.repair.LogGaps;
 import io.quorate.runtime.repair.Repair;
@@ -155,7 +156,18 @@ public final class SharedRepair {
     }
 
     void start() {
+        node.catalog().contents().all().forEach(this::withholdIfDiverged);
         scrubber.start();
+    }
+
+    /** Such a group is never opened again, but its files stay until it is removed. */
+    private void withholdIfDiverged(StoredReplica replica) {
+        GroupStorage storage = new GroupStorage(replica.group(), node.storage(), node.catalog());
+        if (DivergenceMark.in(storage, replica.group()).read().isPresent()) {
+            replica.logs()
+                    .keySet()
+                    .forEach(log -> storage.snapshots(log).withholdUpTo(Long.MAX_VALUE));
+        }
     }
 
     private Optional<HostedGroup> groupOf(int log) {

@@ -176,6 +176,9 @@ public final class StateCopy implements AutoCloseable {
                         "node %s: its state at position %d is behind position %d"
                                 .formatted(peer, offered.position(), positionMin));
             }
+            if (store.current().equals(Optional.of(offered)) && !store.isDamaged()) {
+                return offered;
+            }
             LOG.info(
                     "node {} fetches the state of node {} at position {}, {} bytes",
                     self,

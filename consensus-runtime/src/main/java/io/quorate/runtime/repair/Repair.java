@@ -96,7 +96,9 @@ public final class Repair implements AutoCloseable {
             ConsensusError.Corrupt damage, OptionalLong applied, List<Member> configured) {
         check(searches.isEmpty(), "a repair of %d logs is started twice", searches.size());
         if (applied.isEmpty()) {
-            source.withholdSnapshots();
+            holdings.formats()
+                    .keySet()
+                    .forEach(log -> holdings.snapshots(log).withholdUpTo(Long.MAX_VALUE));
         }
         List<RepairPlan> plans = new ArrayList<>();
         holdings.formats()

@@ -39,7 +39,6 @@ final class RepairSource {
     private final RepairLink link;
     private final SnapshotSource snapshots;
     private final Map<NodeId, CachedResponse> responses = new TreeMap<>();
-    private boolean withholdsSnapshots;
 
     RepairSource(Holdings holdings, RepairLink link) {
         this.holdings = holdings;
@@ -69,16 +68,8 @@ final class RepairSource {
         }
     }
 
-    /**
-     * Makes this source serve only commands and no snapshots, because this node's state may be
-     * wrong. Call it before the first request.
-     */
-    void withholdSnapshots() {
-        withholdsSnapshots = true;
-    }
-
     private Optional<SnapshotInfo> offer(int log, long positionMin) {
-        return withholdsSnapshots || positionMin <= 0
+        return positionMin <= 0
                 ? Optional.empty()
                 : SnapshotSource.offer(holdings.snapshots(log), positionMin);
     }
@@ -156,11 +147,7 @@ final class RepairSource {
         int log = fetch.log();
         ChunkReader.Reply reply =
                 (offset, bytes) -> link.send(to, new Chunk(log, fetch.position(), offset, bytes));
-        if (withholdsSnapshots) {
-            reply.send(fetch.offset(), Bytes.EMPTY);
-        } else {
-            snapshots.serve(to, log, holdings.snapshots(log), fetch, reply);
-        }
+        snapshots.serve(to, log, holdings.snapshots(log), fetch, reply);
     }
 
     /** Drops cached responses, and closes snapshots that no peer is reading any more. */

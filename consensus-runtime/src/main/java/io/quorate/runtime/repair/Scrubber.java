@@ -187,7 +187,7 @@ public final class Scrubber implements AutoCloseable {
 
     private long intactSnapshotPosition(int log) {
         SnapshotStore store = holdings.snapshots(log);
-        return store.isDamaged() ? 0 : store.current().map(SnapshotInfo::position).orElse(0L);
+        return store.isUnfitForPeers() ? 0 : store.current().map(SnapshotInfo::position).orElse(0L);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineEvent;
+import io.quorate.api.SnapshotStore;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.runtime.digest.DivergenceMark;
@@ -52,7 +53,7 @@ public final class Rebuild {
 
     /**
      * Stores the new state, and sets the old one aside. When this returns, the node can be started;
-     * if it throws, the node's store is unchanged.
+     * if it throws, the node's store is unchanged or set aside, and the rebuild can be repeated.
      *
      * @return the position of the new state
      */
@@ -60,21 +61,31 @@ public final class Rebuild {
         refuseLinkedStore();
         DurableFiles.createDirectories(directory);
         Path part = directory.resolve(PART);
-        long position;
+        try {
+            long position = write(state, part);
+            check(position, part);
+            // In this order, or a start after a crash would take the old store for the new state.
+            setAside();
+            deleteStates();
+            DurableFiles.move(part, file(position));
+            DivergenceMark.clear(directory);
+            return position;
+        } finally {
+            Files.deleteIfExists(part);
+        }
+    }
+
+    private static long write(State state, Path part) throws IOException {
         try (FileChannel out =
                 FileChannel.open(
                         part,
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE,
                         StandardOpenOption.TRUNCATE_EXISTING)) {
-            position = state.writeTo(Channels.newOutputStream(out));
+            long position = state.writeTo(Channels.newOutputStream(out));
             out.force(true);
+            return position;
         }
-        check(position, part);
-        deleteStates();
-        DurableFiles.move(part, file(position));
-        setAside();
-        return position;
     }
 
     /** Renaming a link would leave the store's disk unused. */
@@ -104,7 +115,6 @@ public final class Rebuild {
             DurableFiles.move(store, aside(number));
             LOG.info("the state that this node had is in {}", aside(number));
         }
-        DivergenceMark.clear(directory);
     }
 
     private Path aside(int number) {
@@ -171,10 +181,17 @@ public final class Rebuild {
      * received from that replica once {@code engine} has taken a snapshot that includes the
      * received state.
      *
+     * @param snapshots its stored one is of the old state, so no peer gets that
      * @param files runs the deletion
      */
-    public void finishWith(StateMachine machine, ConsensusEngine engine, Executor files) {
+    public void finishWith(
+            StateMachine machine,
+            ConsensusEngine engine,
+            Optional<SnapshotStore> snapshots,
+            Executor files) {
         if (machine instanceof RebuiltStateMachine rebuilt) {
+            snapshots.ifPresent(
+                    store -> store.current().ifPresent(old -> store.withholdUpTo(old.position())));
             rebuilt.engineStarted();
             long received = position().orElse(0L);
             // During a change of engine, the snapshot request below does nothing. So also listen

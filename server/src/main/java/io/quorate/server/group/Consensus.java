@@ -1,6 +1,7 @@
 package io.quorate.server.group;
 
 import io.quorate.api.ConsensusEngine;
+import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.generation.Generations;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
@@ -20,6 +21,11 @@ public record Consensus(
     /** Empty on a standalone node. */
     public Optional<SwitchableEngine> switchable() {
         return group.map(Group::switchable);
+    }
+
+    /** Empty on a standalone node, and before the start. */
+    public Optional<SnapshotStore> snapshots() {
+        return group.flatMap(Group::snapshots);
     }
 
     public Generations generations() {

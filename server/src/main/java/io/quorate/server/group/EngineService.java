@@ -61,7 +61,7 @@ public final class EngineService implements NodeService {
                 });
         group.start().run();
         if (group.group().isPresent()) {
-            rebuild.finishWith(machine, engine, scheduler::blocking);
+            rebuild.finishWith(machine, engine, group.snapshots(), scheduler::blocking);
         }
     }
 

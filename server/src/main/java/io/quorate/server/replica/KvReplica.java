@@ -93,7 +93,8 @@ public final class KvReplica implements NodeInfoPart {
                                         new BackupValues(state.backups, home.config()),
                                         status.top,
                                         clients.gate));
-        this.shutdown = new Shutdown(group, status.health, status.ports, stop, divergence);
+        this.shutdown =
+                new Shutdown(group, consensus, status.health, status.ports, stop, divergence);
         addUpkeep(home);
     }
 

@@ -8,6 +8,7 @@ import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.DivergenceMonitor;
 import io.quorate.server.frontend.HealthReports;
+import io.quorate.server.group.Consensus;
 import io.quorate.server.group.KvGroup;
 import io.quorate.server.group.LeadershipHandover;
 import io.quorate.server.kv.Watches;
@@ -28,6 +29,7 @@ public final class Shutdown {
 
     private final NodeConfig config;
     private final ConsensusEngine engine;
+    private final Consensus consensus;
     private final Transport transport;
     private final HealthReports health;
     private final OpenPorts ports;
@@ -37,12 +39,14 @@ public final class Shutdown {
 
     Shutdown(
             KvGroup group,
+            Consensus consensus,
             HealthReports health,
             OpenPorts ports,
             StopSignal signal,
             DivergenceMonitor divergence) {
         this.config = group.node().config();
         this.engine = group.engine();
+        this.consensus = consensus;
         this.transport = group.node().transport();
         this.health = health;
         this.ports = ports;
@@ -74,6 +78,7 @@ public final class Shutdown {
      */
     private void leaveAfter(ConsensusError.Diverged divergence) {
         LOG.error("node {}: {}", config.self(), divergence.message());
+        consensus.snapshots().ifPresent(store -> store.withholdUpTo(Long.MAX_VALUE));
         stopServing();
         try {
             new DivergenceMark(config.dataDirectory()).set(divergence);

@@ -8,18 +8,23 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
+import io.quorate.api.SnapshotInfo;
+import io.quorate.api.SnapshotStore;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Rebuild;
 import io.quorate.server.replica.KvReplica;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -246,6 +251,8 @@ class DivergenceTest {
             assertThatThrownBy(() -> Node.rebuild(nodes.config(3)))
                     .hasMessageContaining("node 1: ")
                     .hasMessageContaining("its own state has diverged");
+            TestNodes.await(() -> nodes.node(1).stopped().toCompletableFuture().isDone());
+            assertThat(offerOf(first)).isEmpty();
 
             nodes.start(2);
             assertThat(Node.rebuild(nodes.config(3))).isGreaterThan(wrong);
@@ -256,6 +263,95 @@ class DivergenceTest {
             nodes.start(1);
             assertThatItIsLikeTheOthers(nodes, 3, client);
             assertThatItIsLikeTheOthers(nodes, 1, client);
+        }
+    }
+
+    /** The snapshot that a replica has for a peer that catches up, or repairs its files. */
+    private static Optional<SnapshotInfo> offerOf(KvReplica replica) {
+        SnapshotStore store = replica.consensus().snapshots().orElseThrow();
+        assertThat(store.current()).isPresent();
+        return store.transferable();
+    }
+
+    private TestNodes onDisk() throws IOException {
+        return TestNodes.ledByFirst(
+                directory, 3, "consensus.engine=raft", "consensus.storage=wal", "kv.store=rocksdb");
+    }
+
+    @Test
+    void aRebuiltNodeGivesNoSnapshotUntilItHasTakenItsOwn() throws Exception {
+        try (TestNodes nodes = onDisk();
+                KvClient client = namespace.client(nodes.address(1))) {
+            nodes.awaitApplied(3, client.now().put(MAIN, Bytes.utf8("old"), Bytes.EMPTY));
+            namespace.replica(nodes, 3).engine().snapshot().toCompletableFuture().join();
+            nodes.stop(3);
+            put(client, "newer", "than the log of node 3");
+            Node.rebuild(nodes.config(3));
+            nodes.stop(1);
+            nodes.stop(2);
+
+            nodes.start(3);
+            KvReplica rebuilt = namespace.replica(nodes, 3);
+            assertThat(offerOf(rebuilt)).isEmpty();
+            assertThatThrownBy(() -> Node.rebuild(nodes.config(2)))
+                    .hasMessageContaining("it was rebuilt, and has taken no snapshot since");
+
+            nodes.start(1);
+            TestNodes.await(() -> offerOf(rebuilt).isPresent());
+        }
+    }
+
+    @Test
+    void aStateBehindTheOwnSnapshotIsRefused() throws Exception {
+        try (TestNodes nodes = onDisk();
+                KvClient client = namespace.client(nodes.address(1))) {
+            nodes.awaitApplied(2, client.now().put(MAIN, Bytes.utf8("old"), Bytes.EMPTY));
+            nodes.stop(2);
+            nodes.awaitApplied(3, client.now().put(MAIN, Bytes.utf8("new"), Bytes.EMPTY));
+            namespace.replica(nodes, 3).engine().snapshot().toCompletableFuture().join();
+            nodes.stop(3);
+            nodes.stop(1);
+            nodes.start(2);
+
+            assertThatThrownBy(() -> Node.rebuild(nodes.config(3)))
+                    .hasMessageContaining("node 2: its state at position")
+                    .hasMessageContaining("is behind position");
+        }
+    }
+
+    @Test
+    void aRebuildThatCannotSetTheStoreAsideLeavesNoStateAndKeepsItsDownload() throws Exception {
+        try (TestNodes nodes = onDisk();
+                KvClient client = namespace.client(nodes.address(1))) {
+            put(client, "key", "value");
+            nodes.stop(3);
+            NodeConfig config = nodes.config(3);
+            Path folder = config.dataDirectory();
+            Path obstacle =
+                    Files.createSymbolicLink(
+                            folder.resolve("kv-set-aside-1"), folder.resolve("absent"));
+
+            assertThatThrownBy(() -> Node.rebuild(config))
+                    .hasMessageContaining("could not be rebuilt");
+            assertThat(new Rebuild(folder).position()).isEmpty();
+            assertThat(folder.resolve("rebuild.part")).doesNotExist();
+            assertThat(folder.resolve("kv")).isDirectory();
+
+            String[] downloaded =
+                    folder.resolve("rebuild-download")
+                            .toFile()
+                            .list((any, name) -> name.startsWith("snapshot-"));
+            assertThat(downloaded).hasSize(1);
+            assertThatThrownBy(() -> Node.rebuild(config))
+                    .hasMessageContaining("could not be rebuilt");
+            assertThat(folder.resolve("rebuild-download").resolve(downloaded[0]))
+                    .as("the first download")
+                    .exists();
+
+            Files.delete(obstacle);
+            Node.rebuild(config);
+            nodes.start(3);
+            assertThatItIsLikeTheOthers(nodes, 3, client);
         }
     }
 

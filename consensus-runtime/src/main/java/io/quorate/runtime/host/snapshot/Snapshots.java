@@ -255,8 +255,7 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
                 throw Invariant.violation("a snapshot is offered, and there is none");
             }
             sender.offer(offer.to(), current, codec.encode(offer.message()));
-            // The store offers no damaged snapshot, so the peer waits for the next one.
-            wanted |= store.isDamaged();
+            wanted |= store.isUnfitForPeers();
         }
         accepted.forEach(offer -> receiver.accept(offer.from(), offer.snapshot()));
         accepted.clear();

@@ -57,6 +57,7 @@ public final class FileSnapshotStore implements SnapshotStore {
 
     private final AtomicLong lastNumber = new AtomicLong();
     private volatile boolean isDamaged;
+    private final AtomicLong withheldPosition = new AtomicLong();
     private boolean closed;
 
     private FileSnapshotStore(Disk disk, int group, Redundancy redundancy) {
@@ -132,6 +133,17 @@ public final class FileSnapshotStore implements SnapshotStore {
         return isDamaged;
     }
 
+    @Override
+    public void withholdUpTo(long position) {
+        withheldPosition.accumulateAndGet(position, Math::max);
+    }
+
+    @Override
+    public boolean isUnfitForPeers() {
+        return isDamaged
+                || current().filter(info -> info.position() <= withheldPosition.get()).isPresent();
+    }
+
     /**
      * Returns the snapshot to scrub: the current one, unless it is known to be damaged. Also
      * rewrites the copy of its header if necessary.
@@ -177,7 +189,7 @@ public final class FileSnapshotStore implements SnapshotStore {
     }
 
     private Optional<SnapshotInfo> offer() {
-        if (isDamaged) {
+        if (isUnfitForPeers()) {
             return Optional.empty();
         }
         if (current == null || current.index().isEmpty()) {
