@@ -20,8 +20,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,8 +68,8 @@ public final class Rebuild {
             check(position, part);
             // In this order, or a start after a crash would take the old store for the new state.
             setAside();
-            deleteStates();
             DurableFiles.move(part, file(position));
+            deleteStates(other -> other != position);
             DivergenceMark.clear(directory);
             return position;
         } finally {
@@ -162,15 +164,20 @@ public final class Rebuild {
 
     /** The position of the received state, if this node is being rebuilt. */
     public Optional<Long> position() {
+        return positions().stream().max(Long::compare);
+    }
+
+    /** There are two if a repeated rebuild was interrupted. */
+    private List<Long> positions() {
         if (!Files.isDirectory(directory)) {
-            return Optional.empty();
+            return List.of();
         }
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(Rebuild::isState)
                     .map(file -> file.getFileName().toString())
                     .map(name -> name.substring(PREFIX.length(), name.length() - SUFFIX.length()))
                     .map(Long::valueOf)
-                    .findFirst();
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + directory, e);
         }
@@ -218,18 +225,18 @@ public final class Rebuild {
     /** Deletes the received state, which the node no longer needs. */
     public void done() {
         try {
-            deleteStates();
+            deleteStates(any -> true);
             LOG.info("the node is rebuilt, and has a snapshot of its own");
         } catch (IOException e) {
             LOG.warn("a state that is no longer needed stays in {}", directory, e);
         }
     }
 
-    private void deleteStates() throws IOException {
-        Optional<Long> old = position();
-        while (old.isPresent()) {
-            DurableFiles.delete(file(old.get()));
-            old = position();
+    private void deleteStates(LongPredicate which) throws IOException {
+        for (long position : positions()) {
+            if (which.test(position)) {
+                DurableFiles.delete(file(position));
+            }
         }
     }
 }

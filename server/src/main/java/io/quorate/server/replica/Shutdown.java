@@ -2,6 +2,8 @@ package io.quorate.server.replica;
 
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.EngineContext;
 import io.quorate.api.Transport;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.runtime.digest.DivergenceMark;
@@ -78,11 +80,11 @@ public final class Shutdown {
      */
     private void leaveAfter(ConsensusError.Diverged divergence) {
         LOG.error("node {}: {}", config.self(), divergence.message());
-        consensus.snapshots().ifPresent(store -> store.withholdUpTo(Long.MAX_VALUE));
+
         stopServing();
         try {
-            new DivergenceMark(config.dataDirectory()).set(divergence);
-        } catch (IOException e) {
+            record(divergence);
+        } catch (IOException | ConsensusException e) {
             LOG.error("node {} cannot record that it has diverged", config.self(), e);
         }
         try {
@@ -90,6 +92,19 @@ public final class Shutdown {
             engine.close();
         } finally {
             signal.raise(divergence);
+        }
+    }
+
+    private void record(ConsensusError.Diverged divergence) throws IOException {
+        try {
+            new DivergenceMark(config.dataDirectory()).set(divergence);
+        } finally {
+            consensus.snapshots().ifPresent(store -> store.withholdUpTo(Long.MAX_VALUE));
+        }
+        // The log that namespaces share serves repairs even while this replica is not open.
+        EngineContext context = consensus.group().orElseThrow().context();
+        if (context.host().isPresent()) {
+            DivergenceMark.in(context.storage(), context.group()).set(divergence);
         }
     }
 

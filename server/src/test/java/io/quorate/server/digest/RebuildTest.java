@@ -12,6 +12,18 @@ import org.junit.jupiter.api.io.TempDir;
 class RebuildTest {
 
     @Test
+    void ofTheStatesOfTwoRebuildsTheNewerCountsAndBothAreDeleted(@TempDir Path data)
+            throws IOException {
+        Files.createFile(data.resolve("rebuild-9.state"));
+        Files.createFile(data.resolve("rebuild-10.state"));
+        Rebuild rebuild = new Rebuild(data);
+
+        assertThat(rebuild.position()).contains(10L);
+        rebuild.done();
+        assertThat(data).isEmptyDirectory();
+    }
+
+    @Test
     void storeBehindALinkIsRefusedBeforeAnythingIsWritten(@TempDir Path data, @TempDir Path disk)
             throws IOException {
         Path link = Files.createSymbolicLink(data.resolve("kv"), disk);

@@ -18,6 +18,7 @@ import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Rebuild;
+import io.quorate.server.namespace.SharedSnapshots;
 import io.quorate.server.replica.KvReplica;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -144,11 +145,26 @@ class DivergenceTest {
                 namespace.folder(nodes.config(erring).dataDirectory()).resolveSibling("1-diverged");
         assertThat(Files.exists(evidence.resolve("kv")))
                 .isEqualTo(store.equals("flipping-rocksdb"));
+        namespace.replica(nodes, erring).engine().snapshot().toCompletableFuture().join();
         diverge(nodes, erring, client, "another");
         TestNodes.await(
                 () -> TestedNamespace.problem(nodes, erring).contains("it has diverged before"));
+        if (store.equals("flipping-rocksdb")) {
+            assertThatItsSnapshotIsWithheldAfterARestart(nodes, erring);
+        }
         DurableFiles.deleteTree(evidence);
         assertThatItIsLikeTheOthers(nodes, erring, client);
+    }
+
+    private void assertThatItsSnapshotIsWithheldAfterARestart(TestNodes nodes, int erring) {
+        nodes.stop(erring);
+        assertThat(namespace.refusalAtStart(nodes, erring)).contains("diverged");
+
+        assertThat(
+                        SharedSnapshots.of(
+                                nodes, erring, namespace.log(nodes.config(erring).dataDirectory())))
+                .isNotEmpty()
+                .allMatch(store -> store.transferable().isEmpty());
     }
 
     private static void assertThatItServesNobody(TestNodes nodes, int erring) {
