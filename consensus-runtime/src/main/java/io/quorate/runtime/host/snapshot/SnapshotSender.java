@@ -124,6 +124,11 @@ final class SnapshotSender<M> {
         if (transfers.containsKey(to)) {
             return;
         }
+        if (store.isUnfitForPeers()) {
+            LOG.warn(
+                    "node {} waits for a new snapshot, since the stored one is damaged or older than a rebuild",
+                    to);
+        }
         Outgoing outgoing = new Outgoing(snapshot, announcement, lanes.nanoTime());
         transfers.put(to, outgoing);
         offerIfDue(to, outgoing);

@@ -255,14 +255,7 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
                 throw Invariant.violation("a snapshot is offered, and there is none");
             }
             sender.offer(offer.to(), current, codec.encode(offer.message()));
-            if (store.isUnfitForPeers()) {
-                LOG.warn(
-                        "node {}, group {}: node {} waits for a new snapshot, since the stored one is damaged or older than a rebuild",
-                        context.self(),
-                        context.group(),
-                        offer.to());
-                wanted = true;
-            }
+            wanted |= store.isUnfitForPeers();
         }
         accepted.forEach(offer -> receiver.accept(offer.from(), offer.snapshot()));
         accepted.clear();
