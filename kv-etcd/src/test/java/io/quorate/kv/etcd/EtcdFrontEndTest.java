@@ -232,6 +232,8 @@ class EtcdFrontEndTest {
                                     case "range" ->
                                             CompletableFuture.completedFuture(
                                                     RangeResponse.getDefaultInstance());
+                                    case "confirmRevision" ->
+                                            CompletableFuture.completedFuture(true);
                                     case "header" -> ResponseHeader.getDefaultInstance();
                                     case "close" ->
                                             reply.completeExceptionally(EtcdException.stopped());
