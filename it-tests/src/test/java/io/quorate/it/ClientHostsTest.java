@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.HostPort;
+import io.quorate.api.ReadMode;
 import io.quorate.api.support.HostLookups;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
@@ -165,10 +166,13 @@ class ClientHostsTest {
                 put(client).join();
                 before.refuse();
                 before.reset();
-                CompletableFuture<?> waiting = put(client);
+                // A write could reach a connection that is being reset, and is then not retried.
+                CompletableFuture<?> waiting =
+                        client.get("default", Bytes.utf8("key"), ReadMode.LINEARIZABLE);
                 names.publish("db.test", "127.0.0.1");
                 names.heal();
                 waiting.join();
+                put(client).join();
             }
         }
         assertThat(node.writes()).hasSize(3);
