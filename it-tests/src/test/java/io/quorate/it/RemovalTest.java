@@ -9,8 +9,10 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.HostPort;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.NodeStatus;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.Replica;
@@ -18,6 +20,7 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.group.RemovalWatch;
+import io.quorate.transport.inmemory.InMemoryNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -242,6 +245,31 @@ class RemovalTest {
             await(() -> !isRemoved(cluster.replica(3, 7)));
             join(cluster.submit(3, 7, "b"));
             assertThat(cluster.commandsAt(3, 7)).containsExactly("a", "b");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void aLearnerThatFellAsleepWithoutItsLeaderLearnsOfItsRemoval(String engine) throws Exception {
+        try (NodeCluster cluster = new NodeCluster(folder, 3, "inmemory", same -> same)) {
+            cluster.add(7, engine, 1, 2, 3);
+            join(cluster.replica(1, 7).admin().demote(THREE));
+            cluster.commandsAt(3, 7);
+            cluster.awaitSleep();
+            String host = HostPort.parse(cluster.members(3).get(0).address()).host();
+            InMemoryNetwork network = InMemoryNetwork.named(host);
+            network.isolate(THREE, List.of(ONE, NodeId.of(2)));
+            join(cluster.replica(1, 7).admin().remove(THREE));
+
+            await(
+                    "node 3 to report that its group sleeps without a leader",
+                    () -> {
+                        NodeStatus status = cluster.node(3).status();
+                        return status.asleep() == 1 && status.leaderless() == 1;
+                    });
+            network.heal();
+
+            assertRefuses(cluster.replica(3, 7));
         }
     }
 }

@@ -88,6 +88,7 @@ final class ElectionTimer {
             electionAt++;
         } else if (clock.now() >= electionAt) {
             if (!node.isVoter() || !node.mayLead()) {
+                leader.forget();
                 probing = Ballot.NONE;
                 announcePosition(effects);
             } else if (support.isAllowed(node.self(), Ballot.NONE)) {

@@ -37,7 +37,11 @@ class PaxosIdleTest {
     }
 
     private static Bench follower() {
-        return Bench.of(3).receive(N2, new Accept(Ballot.of(2, N2), 1, 0, 0, List.of())).sync();
+        return Bench.of(3).receive(N2, heartbeat(1)).sync();
+    }
+
+    private static Accept heartbeat(long seq) {
+        return new Accept(Ballot.of(2, N2), seq, 0, 0, List.of());
     }
 
     /** Node 2 accepts all that was sent to it. Returns the number of those messages. */
@@ -101,6 +105,19 @@ class PaxosIdleTest {
         assertThat(bench.reads).isEmpty();
         answer(bench);
         assertThat(bench.reads).containsEntry(5L, 1L);
+    }
+
+    @Test
+    void aNodeThatStartsNoElectionForgetsASilentLeaderToo() {
+        Bench nonVoter = Bench.of(Bench.N4, 3, Bench.config("majority"));
+        for (Bench bench : List.of(nonVoter, Bench.ofPriority(3, 0))) {
+            bench.receive(N2, heartbeat(1)).sync().tick(ELECTION - 1);
+            assertThat(bench.core.status().leader()).contains(N2);
+
+            assertThat(bench.tick(10 * ELECTION).core.status().leader()).isEmpty();
+
+            assertThat(bench.receive(N2, heartbeat(2)).core.status().leader()).contains(N2);
+        }
     }
 
     @Test

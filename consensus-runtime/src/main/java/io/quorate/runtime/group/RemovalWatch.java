@@ -11,6 +11,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
+import io.quorate.runtime.host.HostedReplica.Asleep;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.poll.Alarm;
 import io.quorate.runtime.session.ReplicaSessions;
@@ -18,7 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +55,7 @@ public final class RemovalWatch {
     private final ConsensusEngine engine;
     private final PeerCalls calls;
     private final ReplicaSessions sessions;
-    private final BooleanSupplier isAsleep;
+    private final Supplier<Optional<Asleep>> asleep;
     private final Alarm alarm;
     private final Duration calmPeriod;
 
@@ -69,13 +70,13 @@ public final class RemovalWatch {
      */
     private int sleepingRounds;
 
-    private RemovalWatch(Group group, BooleanSupplier isAsleep) {
+    private RemovalWatch(Group group, Supplier<Optional<Asleep>> asleep) {
         this.group = group;
         this.self = group.context().self();
         this.engine = group.engine();
         this.calls = group.calls();
         this.sessions = group.sessions().orElseThrow();
-        this.isAsleep = isAsleep;
+        this.asleep = asleep;
         this.calmPeriod = group.context().host().isPresent() ? HOSTED_PERIOD : PERIOD;
         this.alarm = new Alarm(group.lanes(), this::check);
     }
@@ -83,10 +84,10 @@ public final class RemovalWatch {
     /**
      * Adds a watch to a group with sessions, before that is started.
      *
-     * @param isAsleep while it is true and a leader is known, the watch rests until {@link #resume}
+     * @param asleep while the replica sleeps with a leader, the watch rests until {@link #resume}
      */
-    public static RemovalWatch addTo(Group group, BooleanSupplier isAsleep) {
-        RemovalWatch watch = new RemovalWatch(group, isAsleep);
+    public static RemovalWatch addTo(Group group, Supplier<Optional<Asleep>> asleep) {
+        RemovalWatch watch = new RemovalWatch(group, asleep);
         watch.calls.serve(TOPIC, (from, request) -> watch.confirmedView());
         watch.engine.addListener(watch::onEvent);
         group.addConcerns(watch::concerns);
@@ -123,8 +124,9 @@ public final class RemovalWatch {
 
     private void check() {
         EngineStatus status = engine.status();
-        boolean sleeps = isAsleep.getAsBoolean();
-        if (status.failure().isPresent() || (sleeps && status.leader().isPresent())) {
+        Optional<Asleep> sleep = asleep.get();
+        boolean sleeps = sleep.isPresent();
+        if (status.failure().isPresent() || sleep.flatMap(Asleep::leader).isPresent()) {
             wasInDoubt = false;
             sleepingRounds = 0;
             return;

@@ -11,7 +11,8 @@ public interface HostedReplica {
     /**
      * Describes a sleeping replica: one that has stopped its ticks.
      *
-     * @param leader the leader when it fell asleep, which may be this node
+     * @param leader the leader when it fell asleep, which may be this node. Empty if it has given
+     *     up on its leader, even if the core, with a longer timeout, still names that one
      * @param unconfirmed on the leader, the members that have not confirmed that they sleep too,
      *     and so may be behind
      */

@@ -169,7 +169,7 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
                                 .addresses(plan.transport()::addressProblem)
                                 .build());
         group.engine().addListener(new EventLog());
-        RemovalWatch.addTo(group, () -> false);
+        RemovalWatch.addTo(group, Optional::empty);
         plan.listeners().forEach(group::addListener);
         group.addConcerns(() -> gate.status().concerns());
         group.addConcerns(gate::changeConcerns);
