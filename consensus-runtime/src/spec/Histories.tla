@@ -84,14 +84,12 @@ Merged(h, g) ==
     THEN [h EXCEPT !.storages = @ \cup g.storages, !.inherited = @ \/ g.inherited]
     ELSE h
 
-\* Code: HistoryStore.beginAlone
+\* Code: HistoryStore.inherit
 Started(m, d, voters) ==
-    CASE d.history = NoHistory /\ d.peers # {} ->
-             [d EXCEPT !.history =
-                 [Founded(voters, d.peers \cup {<<m, d.wipes>>}) EXCEPT !.inherited = TRUE]]
-      [] d.history = NoHistory /\ d.peers = {} /\ voters = {Id(m)} ->
-             [d EXCEPT !.history = Founded(voters, {<<m, d.wipes>>})]
-      [] OTHER -> d
+    IF d.history = NoHistory /\ d.peers # {}
+    THEN [d EXCEPT !.history =
+             [Founded(voters, d.peers \cup {<<m, d.wipes>>}) EXCEPT !.inherited = TRUE]]
+    ELSE d
 
 -----------------------------------------------------------------------------
 (* Who hears whom *)
@@ -147,12 +145,16 @@ PassesAfterNews(m) ==
 \* A warning means nothing once the node has a history.
 Adopt(m, h) == disk' = [disk EXCEPT ![m].history = h, ![m].warned = FALSE]
 
-\* Code: Bootstrap.found Bootstrap.isEnough
+\* Code: Bootstrap.holdsEngine
+DecidesAlone(m) == list[m] = {Id(m)}
+
+\* Code: Bootstrap.found Bootstrap.isEnough Bootstrap.isWarnedAlone
 Found(m, heard) ==
     LET fresh    == {p \in heard : ~HasHistory(p)}
         founders == {m} \cup {p \in fresh : list[p] = list[m]}
         warned   == HeedWarnings /\ \E p \in fresh \cup {m} : disk[p].warned
     IN  /\ HearBeforeFounding => fresh = heard
+        /\ HeedWarnings /\ DecidesAlone(m) => ~disk[m].warned
         /\ IF Rule = "all" \/ warned
            THEN Ids(founders) = list[m]
            ELSE IsMajority(Ids(founders), list[m])
@@ -160,7 +162,7 @@ Found(m, heard) ==
 
 \* Code: Bootstrap.isAccused
 Invites(p, m, heard) ==
-    /\ HasHistory(p) /\ ListsPeer(p, m)
+    /\ HasHistory(p) /\ ListsPeer(p, m) /\ ~DecidesAlone(m)
     /\ \A q \in IF HeedAccusers THEN heard ELSE {p} :
           IsSame(HistoryOf(p), HistoryOf(q)) => ~KnowsOtherwise(HistoryOf(q).storages, Storage(m))
 

@@ -1,6 +1,5 @@
 quorate:
   cluster: bank
-  founding: all
   members: localhost:7101, localhost:7102, localhost:7103
   directory: data/${quorate.node}
 

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <pre>{@code
  * Election election =
- *         Election.builder(self, members, Path.of("data"))
+ *         Election.builder(self, members, Path.of("/var/lib/reports"))
  *                 .onElected(token -> job.start(token))
  *                 .onDeposed(job::stop)
  *                 .start();

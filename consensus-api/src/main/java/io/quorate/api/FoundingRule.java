@@ -1,9 +1,12 @@
 package io.quorate.api;
 
 /**
- * When nodes without data bootstrap a new, empty group. The rule matters only until a node's
- * storage belongs to a group. Under every rule, a node that hears of an existing group bootstraps
- * none, and a sole voter bootstraps at once.
+ * When replicas without data bootstrap a new, empty group. The rule matters only until a replica
+ * belongs to a group.
+ *
+ * <p>Under every rule, a replica that hears of an existing group bootstraps none. That group may
+ * have members that the replica's list lacks, so the replica first listens for their calls, a
+ * little longer than the transport's {@code reconnect_max}. {@link Replica#found} ends that wait.
  */
 public enum FoundingRule {
     /**
@@ -17,5 +20,8 @@ public enum FoundingRule {
     ALL,
 
     /** Only after {@link Replica#found} on one voter, once a majority of the voters is up. */
-    MANUAL
+    MANUAL;
+
+    /** The rule of every replica, node and server that names none: {@link #ALL}. */
+    public static final FoundingRule DEFAULT = ALL;
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * List<Member> members = Member.voters("host1:7100", "host2:7100", "host3:7100");
  * try (Replica replica =
- *         Replica.builder(NodeId.of(1), members, Path.of("data"), counter)
+ *         Replica.builder(NodeId.of(1), members, Path.of("/var/lib/counter"), counter)
  *                 .engine("raft")
  *                 .transport("grpc", Map.of("insecure", "true")) // no TLS: trusted networks only
  *                 .start()) {
@@ -363,7 +363,7 @@ public final class Replica implements AutoCloseable {
 
     private String explain() {
         StringBuilder text = new StringBuilder(engine.explain());
-        history().problems().forEach(problem -> text.append("; ").append(problem.message()));
+        concerns().forEach(concern -> text.append("; ").append(concern.message()));
         return text.toString();
     }
 
@@ -387,13 +387,16 @@ public final class Replica implements AutoCloseable {
     /**
      * Lets this replica bootstrap a new, empty group as soon as a majority of the voters is up,
      * whatever its {@link FoundingRule}. The permission ends when this replica closes, and does
-     * nothing if it or a peer that it hears has a history.
+     * nothing if it or a peer that it hears has a history. It works for a group of a {@link
+     * ReplicaNode} too.
      *
-     * <p>Call this on a person's request, never at every start: if the missing voters have data,
-     * the group would begin again without it.
+     * <p>It states that the group is new. If the missing voters have data, the group begins again
+     * without it, so this is a call for the moment that creates a group, and not for every start.
      */
     public void found() {
-        gate.ifPresent(ReplicaRuntime.Gate::found);
+        if (transport instanceof ReplicaRuntime.Founder founder) {
+            founder.found();
+        }
     }
 
     /**

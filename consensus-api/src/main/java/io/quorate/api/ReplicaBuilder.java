@@ -29,7 +29,7 @@ public final class ReplicaBuilder {
     private final StateMachine stateMachine;
     private final List<EngineListener> listeners = new ArrayList<>();
     private ClusterId cluster = new ClusterId("quorate");
-    private FoundingRule founding = FoundingRule.MAJORITY;
+    private FoundingRule founding = FoundingRule.DEFAULT;
     private ProviderChoice engine = new ProviderChoice(null, Map.of());
     private ProviderChoice transport = new ProviderChoice(null, Map.of());
     private @Nullable TransportChange transportChange;
@@ -61,8 +61,8 @@ public final class ReplicaBuilder {
     }
 
     /**
-     * Sets when replicas without data bootstrap a new group: by default with a {@link
-     * FoundingRule#MAJORITY}. Prefer {@link FoundingRule#ALL}.
+     * Sets when replicas without data bootstrap a new group: by default once {@linkplain
+     * FoundingRule#ALL all voters} are up.
      */
     public ReplicaBuilder founding(FoundingRule rule) {
         founding = Objects.requireNonNull(rule, "rule");

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * List<Member> nodes = Member.voters("host1:7100", "host2:7100", "host3:7100");
  * try (ReplicaNode node =
- *         ReplicaNode.builder(NodeId.of(1), nodes, Path.of("data"))
+ *         ReplicaNode.builder(NodeId.of(1), nodes, Path.of("/var/lib/shards"))
  *                 .transport("grpc", Map.of("insecure", "true")) // no TLS: trusted networks only
  *                 .start()) {
  *     Replica shard = node.add(7, nodes, counter);
@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Any thread may call any method. The methods that add, open, join, change, replace or remove
- * are blocking. On failure they throw a {@link ConsensusException}; if its error is {@link
+ * <p>Any thread may call any method. The methods that add, open, join, change, replace, remove or
+ * destroy are blocking. On failure they throw a {@link ConsensusException}; if its error is {@link
  * ConsensusError.Invalid}, nothing has changed.
  */
 public final class ReplicaNode implements AutoCloseable {
@@ -50,6 +50,7 @@ public final class ReplicaNode implements AutoCloseable {
 
     private static final long POLL_MILLIS = 5;
     private static final int RESTORES_MAX = 4;
+    private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(30);
 
     private final Object closeLock = new Object();
     private final AtomicBoolean isReplacing = new AtomicBoolean();
@@ -129,9 +130,11 @@ public final class ReplicaNode implements AutoCloseable {
 
     /**
      * Creates this node's replica of a new group, durably, and opens it. Call it on each member,
-     * with the same members and engine. If the node stores that group already, this opens it. After
-     * a {@link #remove}, this creates a new group with the same number, even if other nodes still
-     * run the removed group; see {@link #hasHosted}.
+     * with the same members and engine. The group begins once all its voters have added it, or
+     * {@link Replica#found} is called. If the node stores that group already, this opens it.
+     *
+     * <p>A number whose replica this node has {@linkplain #remove removed} is refused, since its
+     * group goes on elsewhere; see {@link #hasHosted} and {@link #destroy}.
      *
      * @param group from 0 to {@link #GROUP_MAX}
      * @param members the members that the group begins with, including this node
@@ -435,19 +438,43 @@ public final class ReplicaNode implements AutoCloseable {
     }
 
     /**
-     * Closes this node's replica of a group if it is open, and deletes its log and snapshots
-     * permanently. Does nothing if the node does not store the group. The caller must delete any
-     * state that the state machine keeps on disk.
+     * Deletes this node's replica of a group that goes on without it, once the group's leader has
+     * confirmed that this node is no voter. It closes the replica if it is open, and deletes its
+     * log and snapshots permanently. Does nothing if the node does not store the group. The caller
+     * must delete any state that the state machine keeps on disk.
      *
-     * <p>To end a group, call this on all its members; its number can then be added again, and
-     * starts empty. To take only this node out, remove it from the group's members first.
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if this node is a voter, or
+     *     with {@link ConsensusError.Timeout} if no leader answers within 30 s; nothing is deleted
+     *     then
      */
     public void remove(int group) {
+        await(
+                node.requestRemoval(group),
+                Optional.of(REMOVAL_TIMEOUT),
+                "no leader of group "
+                        + group
+                        + " has confirmed that this node is no voter; start its members, or call destroy if the group has ended");
+        closeReplica(group);
+        node.remove(group);
+    }
+
+    /**
+     * Deletes this node's replica of a group as {@link #remove} does, but without asking anyone,
+     * even if it is a voter or holds the only copy. To end a group, call this on all its members.
+     *
+     * <p>Until this node closes, {@link #add} then accepts the number for a new, empty group. To
+     * use the number after a restart, call this again.
+     */
+    public void destroy(int group) {
+        closeReplica(group);
+        node.destroy(group);
+    }
+
+    private void closeReplica(int group) {
         Open entry = open.get(group);
         if (entry != null) {
             entry.parts.close();
         }
-        node.remove(group);
     }
 
     /** The numbers of the groups that this node stores, whether they are open or not. */
@@ -456,8 +483,8 @@ public final class ReplicaNode implements AutoCloseable {
     }
 
     /**
-     * Whether this node stores a group with this number, or ever has. Check this before repeating
-     * an {@link #add} after a restart: the group may have moved to other nodes since.
+     * Whether this node stores a group with this number, or ever has. If it has had the group and
+     * no longer stores it, {@link #add} refuses the number.
      */
     public boolean hasHosted(int group) {
         return node.hasHosted(group);

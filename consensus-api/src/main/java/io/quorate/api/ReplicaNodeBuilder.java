@@ -38,6 +38,7 @@ public final class ReplicaNodeBuilder {
     private final Path folder;
     private final Map<String, Map<String, String>> engineSettings = new TreeMap<>();
     private ClusterId cluster = new ClusterId("quorate");
+    private FoundingRule founding = FoundingRule.DEFAULT;
     private @Nullable String engine;
     private ProviderChoice transport = new ProviderChoice(null, Map.of());
     private @Nullable TransportChange transportChange;
@@ -64,6 +65,15 @@ public final class ReplicaNodeBuilder {
      */
     public ReplicaNodeBuilder cluster(String name) {
         cluster = new ClusterId(name);
+        return this;
+    }
+
+    /**
+     * Sets when this node's replica of a new group begins: by default once {@linkplain
+     * FoundingRule#ALL all voters} have {@linkplain ReplicaNode#add added} the group.
+     */
+    public ReplicaNodeBuilder founding(FoundingRule rule) {
+        founding = Objects.requireNonNull(rule, "rule");
         return this;
     }
 
@@ -147,7 +157,7 @@ public final class ReplicaNodeBuilder {
     }
 
     /**
-     * Makes {@link #start} {@linkplain ReplicaNode#remove remove} these groups, without repairing
+     * Makes {@link #start} {@linkplain ReplicaNode#destroy destroy} these groups, without repairing
      * them first. Use it for a single start, if a group's records are damaged and no peer has them.
      */
     public ReplicaNodeBuilder removeGroups(Set<Integer> groups) {
@@ -242,6 +252,7 @@ public final class ReplicaNodeBuilder {
                         nodeLimits,
                         balancesLeaders,
                         removedGroups,
+                        founding,
                         digestInterval,
                         backups);
         return OpenParts.open(

@@ -157,10 +157,11 @@ public interface ReplicaRuntime {
             NodeLimits nodeLimits,
             boolean balancesLeaders,
             Set<Integer> removedGroups,
+            FoundingRule founding,
             Duration digestInterval,
             Optional<Map<String, String>> backups) {
 
-        /** A plan with the default interval of digests, and without backups. */
+        /** A plan with the default rule and interval of digests, and without backups. */
         public NodePlan(
                 ClusterId cluster,
                 Member self,
@@ -187,9 +188,27 @@ public interface ReplicaRuntime {
                     nodeLimits,
                     balancesLeaders,
                     removedGroups,
+                    FoundingRule.DEFAULT,
                     DigestInterval.MIN,
                     Optional.empty());
         }
+    }
+
+    /**
+     * A transport that keeps its replica from bootstrapping a group too early. Internal.
+     *
+     * @hidden
+     */
+    interface Founder {
+
+        /** As {@link Replica#found}. */
+        void found();
+
+        /** Whether the replica belongs to a group, so that {@link #found} changes nothing. */
+        boolean isFounded();
+
+        /** What a replica that belongs to no group is waiting for, once that has lasted a while. */
+        Optional<Concern> whyNotFounded();
     }
 
     /**
@@ -197,7 +216,7 @@ public interface ReplicaRuntime {
      *
      * @hidden
      */
-    interface Gate extends Transport {
+    interface Gate extends Transport, Founder {
 
         /** The initial members to give to the engine: those of the bootstrap, if they are known. */
         Membership initialMembers();
@@ -216,8 +235,23 @@ public interface ReplicaRuntime {
          */
         default void watchFailure(BooleanSupplier hasFailed) {}
 
-        /** As {@link Replica#found}. */
-        void found();
+        @Override
+        default boolean isFounded() {
+            return status().id().isPresent();
+        }
+
+        @Override
+        default Optional<Concern> whyNotFounded() {
+            return isFounded() ? Optional.empty() : status().concerns().stream().findFirst();
+        }
+
+        /**
+         * Whether the node has listened for calls, and no caller knows another storage of it. Only
+         * then is a group that the node does not store one that it has never had.
+         */
+        default boolean isUnchallenged() {
+            return true;
+        }
 
         HistoryStatus status();
 
@@ -278,7 +312,17 @@ public interface ReplicaRuntime {
         /** Prepares {@link ReplicaNode#replace}. Only one replacement may be open at a time. */
         Replacement replace(ReplacementPlan plan);
 
+        /**
+         * Completes once this node's replica may be {@linkplain #remove removed}, since it is no
+         * voter. Cancelling the result ends the attempt.
+         */
+        CompletableFuture<Void> requestRemoval(int group);
+
+        /** Deletes a closed replica. */
         void remove(int group);
+
+        /** As {@link #remove}, and lets {@link #add} use the number again. */
+        void destroy(int group);
 
         SortedSet<Integer> groups();
 

@@ -1,6 +1,7 @@
 package io.quorate.api;
 
 import io.quorate.api.support.TransferBudget;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -71,6 +72,15 @@ public interface Transport extends AutoCloseable {
      */
     default TransferBudget transfers() {
         return TransferBudget.of(0, TransportLimits.DEFAULT.queueBytesMax());
+    }
+
+    /**
+     * The longest time between two attempts to connect to a peer that is down. A replica without
+     * data listens that long for calls before it bootstraps a group. A transport that wraps another
+     * returns that one's.
+     */
+    default Duration reconnectMax() {
+        return Duration.ofSeconds(2);
     }
 
     /**

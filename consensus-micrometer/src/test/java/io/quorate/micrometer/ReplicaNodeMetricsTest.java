@@ -76,7 +76,7 @@ class ReplicaNodeMetricsTest {
         double ofFirst = proposals();
         assertThat(ofFirst).isPositive();
 
-        node.remove(1);
+        node.destroy(1);
         System.gc();
         assertThat(proposals()).isEqualTo(ofFirst);
 

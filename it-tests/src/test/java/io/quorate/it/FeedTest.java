@@ -353,7 +353,7 @@ class FeedTest {
 
             Path backup = folder.resolve("backup");
             join(replicas.get(0).replica().admin().backup(backup));
-            List.of(1, 2, 3).forEach(id -> nodes.node(id).remove(1));
+            List.of(1, 2, 3).forEach(id -> nodes.node(id).destroy(1));
             Backups.restoreGroup(backup, 1, nodes.folder(1), nodes.folder(2), nodes.folder(3));
             List.of(1, 2, 3)
                     .forEach(id -> nodes.node(id).add(1, nodes.members(1, 2, 3), newJournal(id)));

@@ -96,7 +96,7 @@ class GroupBackupTest {
 
             for (int id = 2; id <= 3; id++) {
                 nodes.replica(id, 9).close();
-                nodes.node(id).remove(9);
+                nodes.node(id).destroy(9);
                 Backups.restoreGroup(file, 9, nodes.folder(id));
             }
             addAt(nodes, 2, 3);

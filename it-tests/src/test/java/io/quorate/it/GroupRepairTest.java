@@ -171,7 +171,7 @@ class GroupRepairTest {
     @Test
     void aDamagedGroupThatNoPeerHasCanBeRemovedAtTheStart() throws IOException {
         cluster.stop(3);
-        IntStream.of(2, 4).forEach(id -> cluster.node(id).remove(1));
+        IntStream.of(2, 4).forEach(id -> cluster.node(id).destroy(1));
         assertThat(FileDamage.overwrite(cluster.folder(3), "precious command")).isPositive();
 
         ReplicaNode node = cluster.start(3, Set.of(1));

@@ -1,6 +1,7 @@
 package io.quorate.it;
 
 import static io.quorate.it.NodeCluster.join;
+import static io.quorate.it.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
+import io.quorate.cli.local.Folders;
 import io.quorate.it.ReplicaGroup.Journal;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.SwitchableEngine;
@@ -21,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -80,11 +83,14 @@ class GroupsTest {
         if (!engine.equals("mock")) {
             join(cluster.replica(1, 5).engine().snapshot());
         }
-        IntStream.of(1, 2, 3).forEach(id -> cluster.node(id).remove(5));
+        IntStream.of(1, 2, 3).forEach(id -> cluster.node(id).destroy(5));
         cluster.stop(2);
 
         assertThat(cluster.start(2).groups()).isEmpty();
         assertThat(IntStream.of(4, 5, 6).filter(cluster.node(2)::hasHosted)).containsExactly(5);
+        assertThatThrownBy(() -> cluster.add(5, engine, 2))
+                .hasMessageContaining("call destroy first");
+        cluster.node(2).destroy(5);
         cluster.add(5, engine, 1, 2, 3);
 
         assertThat(join(cluster.submit(2, 5, "new"))).isEqualTo("1");
@@ -98,15 +104,17 @@ class GroupsTest {
         join(cluster.submit(3, 5, "old"));
         assertThat(cluster.commandsAt(1, 5)).isEqualTo(cluster.commandsAt(2, 5));
         for (int id = 1; id <= 2; id++) {
-            cluster.node(id).remove(5);
+            cluster.node(id).destroy(5);
         }
         for (int id = 1; id <= 2; id++) {
             cluster.node(id).add(5, cluster.members(1, 2, 3), cluster.newJournal(id, 5));
         }
 
+        assertThat(awaitConcern(1, 5)).contains("waits for the nodes [3]");
+        cluster.replica(1, 5).found();
         assertThat(join(cluster.submit(1, 5, "new"))).isEqualTo("1");
 
-        cluster.node(3).remove(5);
+        cluster.node(3).destroy(5);
         cluster.node(3).add(5, cluster.members(1, 2, 3), cluster.newJournal(3, 5));
         assertThat(cluster.commandsAt(3, 5)).containsExactly("new");
     }
@@ -116,15 +124,92 @@ class GroupsTest {
         create(3);
         for (int life = 1; life <= 3; life++) {
             for (int id = 1; id <= 2; id++) {
-                cluster.node(id).remove(5);
+                cluster.node(id).destroy(5);
                 cluster.node(id).add(5, cluster.members(1, 2, 3), cluster.newJournal(id, 5));
             }
         }
+        cluster.replica(1, 5).found();
         join(cluster.submit(1, 5, "new"));
 
         cluster.node(3).add(5, cluster.members(1, 2, 3), cluster.newJournal(3, 5));
 
         assertThat(cluster.commandsAt(3, 5)).containsExactly("new");
+    }
+
+    /** Waits until a replica has a concern. It must not have a leader by then. */
+    private String awaitConcern(int id, int group) {
+        Replica replica = cluster.replica(id, group);
+        await("a concern", () -> !replica.concerns().isEmpty());
+        assertThat(replica.engine().status().leader()).isEmpty();
+        return replica.concerns().get(0).message();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void aGroupBeginsWhenItsLastVoterAddsIt(String engine) throws IOException {
+        create(3);
+        for (int id = 1; id <= 2; id++) {
+            cluster.node(id)
+                    .add(5, cluster.members(1, 2, 3), cluster.newJournal(id, 5), engine, Map.of());
+        }
+        CompletionStage<String> early = cluster.submit(1, 5, "a");
+        assertThat(awaitConcern(1, 5)).contains("waits for the nodes [3]", "Replica.found");
+
+        cluster.node(3).add(5, cluster.members(1, 2, 3), new Journal(), engine, Map.of());
+
+        assertThat(join(early)).isEqualTo("1");
+        assertThat(cluster.replica(1, 5).concerns()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void aGroupThatHasLeftAllItsFoundersIsNotAddedAgain(String engine) throws IOException {
+        create(2);
+        cluster.add(7, engine, 1);
+        join(cluster.submit(1, 7, "a"));
+        move(1, 2);
+        cluster.stop(1);
+        cluster.start(1);
+
+        assertThatThrownBy(() -> cluster.add(7, engine, 1))
+                .hasMessageContaining("would bootstrap a second one");
+        assertThat(cluster.node(1).groups()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void aWipedNodeDoesNotBeginAGroupOfItsOwnBesideThePeerThatKnowsIt(String engine)
+            throws IOException {
+        create(2);
+        cluster.add(7, engine, 1);
+        join(cluster.submit(1, 7, "a"));
+        move(1, 2);
+        cluster.stop(1);
+        Folders.remove(cluster.folder(1));
+        cluster.start(1);
+
+        assertThatThrownBy(
+                        () -> {
+                            cluster.add(7, engine, 1);
+                            join(cluster.submit(1, 7, "b"));
+                        })
+                .hasMessageContaining("lost");
+        assertThat(cluster.commandsAt(2, 7)).containsExactly("a");
+    }
+
+    @Test
+    void aVoterIsNotRemovedWhetherItsReplicaIsOpenOrClosed() throws IOException {
+        create(3);
+        cluster.add(7, "raft", 1, 2, 3);
+        join(cluster.submit(3, 7, "a"));
+
+        assertThatThrownBy(() -> cluster.node(3).remove(7))
+                .hasMessageContaining("is a voter of group 7");
+        assertThat(cluster.commandsAt(3, 7)).containsExactly("a");
+        cluster.replica(3, 7).close();
+        assertThatThrownBy(() -> cluster.node(3).remove(7))
+                .hasMessageContaining("is a voter of group 7");
+        assertThat(cluster.node(3).groups()).containsExactly(7);
     }
 
     @Test
@@ -362,7 +447,7 @@ class GroupsTest {
         create(3);
         cluster.add(7, "raft", 1, 2, 3);
         join(cluster.submit(3, 7, "a"));
-        cluster.node(3).remove(7);
+        cluster.node(3).destroy(7);
 
         assertThatThrownBy(
                         () ->

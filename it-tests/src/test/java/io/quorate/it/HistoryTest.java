@@ -9,8 +9,10 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.FoundingRule;
 import io.quorate.api.HistoryStatus;
 import io.quorate.api.HistoryStatus.Kind;
+import io.quorate.api.Member;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.Replica;
+import io.quorate.api.SubmitLimits;
 import io.quorate.cli.local.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +68,12 @@ class HistoryTest {
     @ParameterizedTest
     @CsvSource({"raft, thrift", "paxos, grpc", "raft, inmemory"})
     void aSecondHistoryLeavesTheFirstIntact(String engine, String transport) throws Exception {
-        try (ReplicaGroup group = new ReplicaGroup(folder, engine, transport, same -> same)) {
+        try (ReplicaGroup group =
+                new ReplicaGroup(
+                        folder,
+                        engine,
+                        transport,
+                        risky -> risky.founding(FoundingRule.MAJORITY))) {
             group.start(1, 2);
             join(group.at(1).submit("alice"));
             group.stop(1);
@@ -92,15 +99,43 @@ class HistoryTest {
         }
     }
 
-    @Test
-    void theRuleAllFoundsOnRequestAndAWipedReplicaStops() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"raft, grpc", "paxos, thrift"})
+    void theFirstMemberOfAGrownGroupDoesNotBeginAgain(String engine, String transport)
+            throws IOException {
         try (ReplicaGroup group =
                 new ReplicaGroup(
-                        folder, "raft", "inmemory", all -> all.founding(FoundingRule.ALL))) {
+                        folder, engine, transport, builder -> builder.transport(transport))) {
+            List<Member> first = group.members().subList(0, 1);
+            group.startListing(1, first);
+            join(group.at(1).submit("a"));
+            for (int id = 2; id <= 3; id++) {
+                group.start(id);
+                join(group.replica(1).admin().add(group.members().get(id - 1)));
+            }
+            group.stop(1);
+            Folders.remove(group.folder(1));
+
+            group.startListing(1, first);
+
+            awaitProblem(group.replica(1)::history, Kind.MEMBER_LIST);
+            assertThat(group.replica(1).engine().status().leader()).isEmpty();
+            assertThat(group.commandsAt(2)).containsExactly("a");
+        }
+    }
+
+    @Test
+    void aMajorityFoundsOnlyOnRequestAndAWipedReplicaStops() throws IOException {
+        SubmitLimits brief = SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(5));
+        try (ReplicaGroup group =
+                new ReplicaGroup(folder, "raft", "inmemory", builder -> builder.limits(brief))) {
             group.start(1, 2);
-            awaitProblem(group.replica(1)::history, Kind.NOT_FOUNDED);
+            assertThatThrownBy(() -> join(group.at(1).submit("early")))
+                    .rootCause()
+                    .hasMessageContainingAll("waits for the nodes [3]", "Replica.found");
             group.replica(1).found();
-            join(group.at(2).submit("a"));
+            await(() -> group.replica(2).engine().status().leader().isPresent());
+            assertThat(group.commandsAt(2)).isEmpty();
 
             group.stop(2);
             Folders.remove(group.folder(2));
@@ -111,7 +146,7 @@ class HistoryTest {
     }
 
     @Test
-    void nodesWithManyGroupsRefuseASecondHistory() throws IOException {
+    void nodesWithManyGroupsBeginASecondHistoryOnlyOnRequestAndRefuseIt() throws IOException {
         try (NodeCluster cluster = new NodeCluster(folder, 3, "inmemory", same -> same)) {
             cluster.add(7, "raft", 1, 2, 3);
             join(cluster.submit(1, 7, "alice"));
@@ -120,6 +155,12 @@ class HistoryTest {
                 Folders.remove(cluster.folder(id));
                 cluster.start(id).add(7, cluster.members(1, 2, 3), cluster.newJournal(id, 7));
             }
+            await(() -> !cluster.replica(2, 7).concerns().isEmpty());
+            assertThat(cluster.replica(2, 7).concerns().get(0).message())
+                    .contains("waits for the nodes [1]");
+            assertThat(cluster.replica(2, 7).engine().status().leader()).isEmpty();
+
+            cluster.replica(2, 7).found();
             join(cluster.submit(2, 7, "bob"));
 
             cluster.reopen(1);

@@ -214,7 +214,7 @@ class MixedLimitsTest {
                     ReplicaNode.builder(NodeId.of(id), members, own)
                             .engine(engine)
                             .engineSettings(engine, settings)
-                            .transport(transport)
+                            .transport(transport, ReplicaGroup.quickCalls(transport))
                             .storageSettings(log)
                             .balanceLeaders(false)
                             .limits(commands)
@@ -232,7 +232,7 @@ class MixedLimitsTest {
         Replica replica =
                 Replica.builder(NodeId.of(id), members, own, state)
                         .engine(engine, settings)
-                        .transport(transport)
+                        .transport(transport, ReplicaGroup.quickCalls(transport))
                         .storage("wal", log)
                         .limits(commands)
                         .limits(messages)

@@ -87,7 +87,7 @@ final class NodeCluster implements AutoCloseable {
         ReplicaNodeBuilder builder =
                 ReplicaNode.builder(NodeId.of(id), listed, folder(id))
                         .engine("raft")
-                        .transport(transport)
+                        .transport(transport, ReplicaGroup.quickCalls(transport))
                         .storageSettings(ReplicaGroup.SMALL_SEGMENTS)
                         .removeGroups(removedGroups)
                         .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE));

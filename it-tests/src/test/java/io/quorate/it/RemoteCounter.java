@@ -44,7 +44,7 @@ final class RemoteCounter extends TypedStateMachine<String, Long> implements Fee
                                 Path.of(arguments[1]),
                                 new RemoteCounter(16 << 20))
                         .engine("raft")
-                        .transport("thrift")
+                        .transport("thrift", ReplicaGroup.quickCalls("thrift"))
                         .clientPort(arguments[2])
                         .start();
         // Each byte asks whether this replica leads.

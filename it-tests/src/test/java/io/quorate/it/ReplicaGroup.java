@@ -126,10 +126,15 @@ final class ReplicaGroup implements AutoCloseable {
         ReplicaBuilder builder =
                 Replica.builder(NodeId.of(id), listed, folder(id), state)
                         .engine(engine)
-                        .transport(transport)
+                        .transport(transport, quickCalls(transport))
                         .storage("wal", SMALL_SEGMENTS)
                         .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(60)));
         replicas.put(id, options.apply(builder).start());
+    }
+
+    /** Transport settings with which a new group listens only briefly for an earlier one. */
+    static Map<String, String> quickCalls(String transport) {
+        return transport.equals("inmemory") ? Map.of() : Map.of("reconnect_max", "200ms");
     }
 
     void stop(int id) {

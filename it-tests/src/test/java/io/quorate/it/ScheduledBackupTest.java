@@ -118,7 +118,7 @@ class ScheduledBackupTest {
                         builder -> builder.backups(settings("folder", store)))) {
             for (int group : new int[] {7, 8, 8}) {
                 if (nodes.node(1).hasHosted(group)) {
-                    nodes.node(1).remove(group);
+                    nodes.node(1).destroy(group);
                 }
                 nodes.add(group, "raft", 1);
                 join(nodes.submit(1, group, "of " + group));

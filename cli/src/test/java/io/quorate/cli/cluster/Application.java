@@ -60,7 +60,7 @@ final class Application implements AutoCloseable {
     ReplicaBuilder builder(int node, int members) {
         return Replica.builder(NodeId.of(node), members(members), data(node), new Counter())
                 .engine("raft")
-                .transport("grpc")
+                .transport("grpc", Map.of("reconnect_max", "200ms"))
                 .storage("wal", SMALL_SEGMENTS);
     }
 
@@ -78,7 +78,7 @@ final class Application implements AutoCloseable {
         ReplicaNode started =
                 ReplicaNode.builder(NodeId.of(node), members(members), data(node))
                         .engine("raft")
-                        .transport("grpc")
+                        .transport("grpc", Map.of("reconnect_max", "200ms"))
                         .storageSettings(SMALL_SEGMENTS)
                         .admin(adminPort(node))
                         .start();

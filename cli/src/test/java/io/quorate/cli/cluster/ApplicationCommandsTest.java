@@ -2,7 +2,6 @@ package io.quorate.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.FoundingRule;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
@@ -129,9 +128,8 @@ class ApplicationCommandsTest {
 
     @Test
     void foundsWithoutAMissingVoterOnRequest() throws Exception {
-        Replica first =
-                app.start(1, app.builder(1, 3).founding(FoundingRule.ALL).admin(app.adminPort(1)));
-        app.start(2, app.builder(2, 3).founding(FoundingRule.ALL));
+        Replica first = app.start(1, app.builder(1, 3).admin(app.adminPort(1)));
+        app.start(2, app.builder(2, 3));
 
         assertThat(app.at(1, "cluster found --node 2").err()).contains("this is node 1");
         assertThat(first.history().id()).isEmpty();

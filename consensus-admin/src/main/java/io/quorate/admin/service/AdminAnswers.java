@@ -192,14 +192,15 @@ public final class AdminAnswers {
         if (request.getNode() != 0 && request.getNode() != self()) {
             throw invalid("this is node " + self() + ", and not node " + request.getNode());
         }
-        if (!(group.context().transport() instanceof ReplicaRuntime.Gate gate)) {
-            throw invalid("a ReplicaNode bootstraps a group when its application adds it");
+        if (!(group.context().transport() instanceof ReplicaRuntime.Founder founder)) {
+            throw invalid("node " + self() + " runs alone, and has no cluster to bootstrap");
         }
-        boolean hasHistory = gate.status().id().isPresent();
-        if (!hasHistory && !gate.initialMembers().voters().contains(group.context().self())) {
+        boolean hasHistory = founder.isFounded();
+        if (!hasHistory
+                && !group.context().initialMembers().voters().contains(group.context().self())) {
             throw invalid("node " + self() + " is not a voter; ask a voter");
         }
-        gate.found();
+        founder.found();
         return CompletableFuture.completedStage(
                 FoundReply.newBuilder().setNode(self()).setHadHistory(hasHistory).build());
     }

@@ -67,7 +67,7 @@ final class ShownApplication implements AutoCloseable {
                 Replica.builder(NodeId.of(node), members, folder(node), new Stateless())
                         .cluster("seats")
                         .engine(engine)
-                        .transport("thrift")
+                        .transport("thrift", Map.of("reconnect_max", "200ms"))
                         .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
                         .start();
         show(node, replica, GroupStatuses.start(replica, facts(node)));
@@ -78,7 +78,7 @@ final class ShownApplication implements AutoCloseable {
         ReplicaNode started =
                 ReplicaNode.builder(NodeId.of(node), members, folder(node))
                         .engine("raft")
-                        .transport("thrift")
+                        .transport("thrift", Map.of("reconnect_max", "200ms"))
                         .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
                         .start();
         show(node, started, GroupStatuses.start(started, facts(node)));

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -63,7 +64,7 @@ class ClientPortGroupTest {
                                             folder.resolve("n" + i),
                                             new Tally())
                                     .engine(engine)
-                                    .transport("thrift")
+                                    .transport("thrift", Map.of("reconnect_max", "200ms"))
                                     .clientPort(addresses.get(3 + i))
                                     .start());
         }
@@ -138,7 +139,7 @@ class ClientPortGroupTest {
                 parts.add(
                         ReplicaNode.builder(NodeId.of(1), nodes, folder)
                                 .engine("raft")
-                                .transport("thrift")
+                                .transport("thrift", Map.of("reconnect_max", "200ms"))
                                 .clientPort(addresses.get(3))
                                 .start());
         GroupCaller caller = callers.get(0);

@@ -103,7 +103,7 @@ class ClientPortTest {
                         folder.resolve("data"),
                         state)
                 .engine("raft")
-                .transport("thrift")
+                .transport("thrift", Map.of("reconnect_max", "200ms"))
                 .clientPort(addresses.get(1), settings);
     }
 

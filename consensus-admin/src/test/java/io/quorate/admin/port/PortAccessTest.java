@@ -99,7 +99,7 @@ class PortAccessTest {
                         folder.resolve("data"),
                         new Ballast())
                 .engine("raft")
-                .transport("thrift");
+                .transport("thrift", Map.of("reconnect_max", "200ms"));
     }
 
     private String port() {

@@ -57,7 +57,7 @@ class PortOpeningTest {
                         folder.resolve("data"),
                         new Ballast())
                 .engine("raft")
-                .transport("thrift");
+                .transport("thrift", Map.of("reconnect_max", "200ms"));
     }
 
     private String port() {
@@ -111,7 +111,7 @@ class PortOpeningTest {
                                                     NodeId.of(1),
                                                     Member.voters(addresses.get(0)),
                                                     folder.resolve("node"))
-                                            .transport("thrift")
+                                            .transport("thrift", Map.of("reconnect_max", "200ms"))
                                             .admin(port(), page)
                                     ::start)
                     .hasMessageContaining(number);

@@ -14,6 +14,7 @@ import io.quorate.api.TransportChange;
 import io.quorate.api.support.ThreadSet;
 import io.quorate.api.support.TransferBudget;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -99,6 +100,11 @@ public final class DualTransport implements Transport {
     @Override
     public TransferBudget transfers() {
         return main.transfers();
+    }
+
+    @Override
+    public Duration reconnectMax() {
+        return Collections.max(List.of(main.reconnectMax(), second.reconnectMax()));
     }
 
     @Override

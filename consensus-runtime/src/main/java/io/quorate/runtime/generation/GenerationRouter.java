@@ -8,6 +8,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
 import io.quorate.api.support.TransferBudget;
+import io.quorate.runtime.host.EngineHold;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -216,7 +217,7 @@ final class GenerationRouter implements EnvelopeListener {
         return new View(generation.number());
     }
 
-    private final class View implements Transport {
+    private final class View implements Transport, EngineHold {
         private final int generation;
 
         View(int generation) {
@@ -255,6 +256,11 @@ final class GenerationRouter implements EnvelopeListener {
         @Override
         public TransferBudget transfers() {
             return transport.transfers();
+        }
+
+        @Override
+        public boolean holdsEngine() {
+            return EngineHold.isOn(transport);
         }
 
         @Override

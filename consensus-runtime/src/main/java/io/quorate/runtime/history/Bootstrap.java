@@ -11,6 +11,7 @@ import io.quorate.runtime.history.Hello.Belongs;
 import io.quorate.runtime.history.Hello.Fresh;
 import io.quorate.runtime.history.History.NodeStorage;
 import io.quorate.runtime.history.History.Origin;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +26,15 @@ import java.util.stream.Stream;
  * <p>Invariant: a node founds nothing while it hears of a history, or hears a node of an old
  * release, which does not say whether it has one. Nor does a voter with another first engine, so
  * only a request founds beside it.
+ *
+ * <p>A group may have grown beyond the node's list, and its further members can only be heard when
+ * they call. So the node founds nothing by itself until it has listened for as long as a caller
+ * waits between two attempts.
  */
 final class Bootstrap {
+
+    /** How soon a node sends its hello on a new connection to a peer that was down. */
+    static final long CALL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** How long enough founders wait for a member to which a connection has failed. */
     private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -41,8 +49,13 @@ final class Bootstrap {
      * What a node has heard lately.
      *
      * @param oldReleases the problem of each peer that runs a release without histories
+     * @param hasUnknownCaller whether a node sends envelopes, and its hello is yet to come
      */
-    record Survey(List<Hello> hellos, List<Problem> oldReleases, List<PeerLink> links) {
+    record Survey(
+            List<Hello> hellos,
+            List<Problem> oldReleases,
+            boolean hasUnknownCaller,
+            List<PeerLink> links) {
         boolean isOldRelease(NodeId node) {
             return oldReleases.stream().anyMatch(problem -> problem.node().equals(node));
         }
@@ -61,20 +74,70 @@ final class Bootstrap {
     /** Whether the node is a voter, and none founds alone: the others must then join that one. */
     private final boolean isFounder;
 
+    /** Whether the node is a quorum by itself. It then founds alone, and joins no history. */
+    private final boolean decidesAlone;
+
+    /** 0 for a node that starts with a history. */
+    private final long listeningNanos;
+
+    private volatile long startNanos;
     private volatile boolean isRequested;
+    private volatile boolean isUnchallenged;
 
     /** Since when enough founders have been up. */
     private OptionalLong enoughSince = OptionalLong.empty();
 
-    Bootstrap(HistoryStore store, Membership listed, GroupSettings settings, FoundingRule rule) {
+    Bootstrap(
+            HistoryStore store,
+            Membership listed,
+            GroupSettings settings,
+            FoundingRule rule,
+            Duration reconnectMax) {
         this.store = store;
         this.self = store.self();
         this.listed = listed;
         this.settings = settings;
         this.rule = rule;
-        this.isFounder =
-                listed.voters().contains(self.node())
-                        && settings.soleDecider(listed.voters()).isEmpty();
+        Optional<NodeId> soleDecider = settings.soleDecider(listed.voters());
+        this.isFounder = listed.voters().contains(self.node()) && soleDecider.isEmpty();
+        this.decidesAlone =
+                !store.hasManyGroups()
+                        && !store.isReplacement()
+                        && soleDecider.equals(Optional.of(self.node()));
+        // The quarter leaves time for the caller's connection and handshake.
+        this.listeningNanos =
+                store.history().isPresent() ? 0 : (reconnectMax.toNanos() + CALL_NANOS) * 5 / 4;
+    }
+
+    /** Notes that the transport has started. */
+    void onListening(long now) {
+        startNanos = now;
+    }
+
+    boolean isListening(long now) {
+        return now - startNanos < listeningNanos;
+    }
+
+    /** May be called on any thread. */
+    boolean holdsEngine() {
+        return decidesAlone && store.history().isEmpty();
+    }
+
+    /** See {@link HistoryGate#isUnchallenged}. May be called on any thread. */
+    boolean isUnchallenged() {
+        return isUnchallenged;
+    }
+
+    void watchCallers(Survey survey, long now) {
+        boolean isDoubted =
+                store.record().isWarned()
+                        || survey.hellos().stream()
+                                .filter(hello -> hello.standing() instanceof Belongs)
+                                .anyMatch(hello -> historyOf(hello).knowsOtherwise(self));
+        isUnchallenged =
+                !isDoubted
+                        && !isListening(now)
+                        && (store.history().isPresent() || !survey.hasUnknownCaller());
     }
 
     /** Lets a majority found, whatever the rule. May be called on any thread. */
@@ -84,7 +147,7 @@ final class Bootstrap {
 
     Fresh standing() {
         return new Fresh(
-                mayFound() ? listed.voters() : List.of(),
+                mayFound() && !decidesAlone ? listed.voters() : List.of(),
                 store.beginning(),
                 settings,
                 store.record().isWarned());
@@ -93,7 +156,7 @@ final class Bootstrap {
     private boolean mayFound() {
         return !store.isReplacement()
                 && store.record().awaited().isEmpty()
-                && (store.hasManyGroups() || isFounder);
+                && (store.hasManyGroups() || isFounder || decidesAlone);
     }
 
     /**
@@ -119,10 +182,10 @@ final class Bootstrap {
     }
 
     /** Whether a peer that may be up has not answered, and has had less than its time to do so. */
-    boolean awaitsAnswers(Survey survey, long waitedNanos) {
+    boolean awaitsAnswers(Survey survey, long now) {
         List<NodeId> answered =
                 survey.hellos().stream().filter(this::isAnswer).map(Hello::from).toList();
-        return waitedNanos < SILENT_NANOS
+        return now - startNanos < SILENT_NANOS
                 && survey.links().stream()
                         .filter(
                                 link ->
@@ -157,7 +220,8 @@ final class Bootstrap {
         List<Hello> answers = founded.stream().filter(this::isAnswer).toList();
         for (Hello hello : answers) {
             History history = historyOf(hello);
-            if (((Belongs) hello.standing()).listsReceiver()
+            if (!decidesAlone
+                    && ((Belongs) hello.standing()).listsReceiver()
                     && store.record().awaited().map(history::hasId).orElse(true)
                     && !isAccused(history, founded)
                     && !hasOtherBeginning(history)) {
@@ -174,6 +238,10 @@ final class Bootstrap {
                     founded.get(0).from());
         }
         store.save(store.record().warned());
+        if (decidesAlone && listed.members().size() == 1) {
+            // A rejoin would have nobody to call, so the list must be corrected first.
+            return besideRunningGroup(answers.get(0));
+        }
         for (Hello hello : answers) {
             if (hasLostData(hello)) {
                 store.save(store.record().withDataLostIn(historyOf(hello)));
@@ -181,6 +249,9 @@ final class Bootstrap {
             }
         }
         Hello first = answers.get(0);
+        if (decidesAlone) {
+            return besideRunningGroup(first);
+        }
         return hasOtherBeginning(historyOf(first))
                 ? waiting(
                         Kind.FOUNDERS_DIFFER,
@@ -190,6 +261,14 @@ final class Bootstrap {
                         Kind.NOT_ADDED,
                         "has no data, and is not a member of the group that node %s runs",
                         first.from());
+    }
+
+    private Optional<Problem> besideRunningGroup(Hello caller) {
+        return waiting(
+                Kind.MEMBER_LIST,
+                "has no data, and would be a quorum by itself, but node %s at %s runs a group that has data",
+                caller.from(),
+                caller.address());
     }
 
     /** Whether the sender hears this node too. A stray caller then decides nothing here. */
@@ -252,8 +331,9 @@ final class Bootstrap {
         }
         enoughSince = OptionalLong.of(enoughSince.orElse(now));
         long waited = now - enoughSince.getAsLong();
-        if (missing.isEmpty() || waited >= patienceNanos(survey)) {
-            store.save(store.record().with(newHistory(founders)));
+        boolean hasListened = (isRequested || !isListening(now)) && !survey.hasUnknownCaller();
+        if (hasListened && (missing.isEmpty() || waited >= patienceNanos(survey))) {
+            store.save(store.record().with(newHistory(decidesAlone ? List.of() : founders)));
         }
         return Optional.empty();
     }
@@ -270,6 +350,7 @@ final class Bootstrap {
 
     private boolean agrees(Hello hello) {
         return store.hasManyGroups()
+                || decidesAlone
                 || (fresh(hello).voters().equals(listed.voters())
                         && fresh(hello).settings().equals(settings)
                         && fresh(hello).beginning() == store.beginning());
@@ -282,10 +363,14 @@ final class Bootstrap {
     }
 
     private boolean isEnough(Survey survey, int voters, int missing) {
-        // On a node with many groups, each group waits for a majority of its own founders.
-        boolean isMajority = store.hasManyGroups() ? voters - missing > 1 : 2 * missing < voters;
+        // On a node with many groups, each group waits for its own founders.
+        boolean isMajority =
+                store.hasManyGroups() ? voters - missing > 1 : decidesAlone || 2 * missing < voters;
         if (isRequested) {
             return isMajority;
+        }
+        if (isWarnedAlone()) {
+            return false;
         }
         boolean isWarned =
                 store.record().isWarned()
@@ -296,6 +381,11 @@ final class Bootstrap {
             case ALL -> missing == 0;
             case MANUAL -> false;
         };
+    }
+
+    /** No voter is left whose answer could outweigh what the node has heard of a history. */
+    private boolean isWarnedAlone() {
+        return decidesAlone && listed.voters().size() == 1 && store.record().isWarned();
     }
 
     private Optional<NodeId> withOtherEngine(Survey survey) {
@@ -380,6 +470,9 @@ final class Bootstrap {
             return Optional.empty();
         }
         String has = store.beginning() == 0 ? "has no data" : "has a backup";
+        if (isWarnedAlone()) {
+            return waiting(Kind.NOT_FOUNDED, "%s, and was called by a group that has data", has);
+        }
         return rule == FoundingRule.MANUAL && !isRequested
                 ? waiting(Kind.NOT_FOUNDED, "%s, and bootstraps a group only on request", has)
                 : waiting(Kind.NOT_FOUNDED, "%s, and waits for the nodes %s", has, missing);

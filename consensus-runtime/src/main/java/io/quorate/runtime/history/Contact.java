@@ -4,6 +4,7 @@ import io.quorate.api.HistoryStatus.Kind;
 import io.quorate.api.HistoryStatus.Problem;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
 import io.quorate.runtime.history.Hello.Belongs;
 import io.quorate.runtime.host.BootTokens;
 import java.util.Optional;
@@ -33,6 +34,11 @@ final class Contact {
     private OptionalLong oldReleaseNanos = OptionalLong.empty();
 
     private long heardNanos;
+    private long refusedNanos;
+
+    /** The number of the present connection to the peer; -1 if there is none. */
+    private long connection = -1;
+
     private OptionalLong unknownSince = OptionalLong.empty();
     private OptionalLong askedNanos = OptionalLong.empty();
     private OptionalLong guestSince = OptionalLong.empty();
@@ -68,6 +74,7 @@ final class Contact {
      */
     void onRefused(Optional<UUID> presented, long now) {
         isInDoubt = true;
+        refusedNanos = now;
         unknownSince = OptionalLong.of(unknownSince.orElse(now));
         boolean isOldRelease =
                 presented.isPresent()
@@ -76,6 +83,20 @@ final class Contact {
         if (isOldRelease) {
             oldReleaseNanos = OptionalLong.of(now);
         }
+    }
+
+    /** A new connection gets a hello at once, since an empty peer listens only briefly for one. */
+    void onLink(PeerLink link) {
+        long present = link.connected() ? link.connects() : -1;
+        if (link.connected() && present != connection) {
+            hurry();
+        }
+        connection = present;
+    }
+
+    /** Whether the node sends envelopes, and has not said lately whether it has a history. */
+    boolean callsWithoutHello(long now) {
+        return isInDoubt && now - refusedNanos < RECENT_NANOS && (hello == null || !isRecent(now));
     }
 
     Optional<Hello> lastHello() {

@@ -32,7 +32,7 @@ public record GroupSettings(String text) {
     }
 
     /** The voter that needs no other to elect and decide: the only one, or a heavy one. */
-    Optional<NodeId> soleDecider(List<NodeId> voters) {
+    public Optional<NodeId> soleDecider(List<NodeId> voters) {
         Matcher quorum = QUORUM.matcher(text);
         QuorumRule rule =
                 QuorumRule.orMajority(

@@ -23,6 +23,7 @@ import io.quorate.api.support.QueuedOnce;
 import io.quorate.api.support.TransferBudget;
 import io.quorate.runtime.dual.ChangeWatch;
 import io.quorate.runtime.dual.DualTransport;
+import io.quorate.runtime.host.EngineHold;
 import io.quorate.runtime.host.Lanes;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * A node's transport, which delivers only the envelopes of peers that have the node's history. It
  * sends to all but old releases: a node of another history drops what it gets, as this one does.
  */
-public final class HistoryGate implements ReplicaRuntime.Gate {
+public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryGate.class);
 
     /**
@@ -94,7 +95,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     private volatile Consumer<ConsensusError> onFailure = error -> LOG.error("{}", error.message());
     private volatile BooleanSupplier hasFailed = () -> false;
     private volatile boolean isRunning;
-    private volatile long startNanos;
+
     private final CompletableFuture<Optional<ConsensusError>> firstAnswers =
             new CompletableFuture<>();
 
@@ -103,7 +104,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
 
     private HistoryGate(Setup setup, HistoryStore store, Transport transport, Lanes lanes) {
         GroupSettings settings = store.hasChangedEngine() ? GroupSettings.NONE : setup.settings();
-        store.beginAlone(setup.members(), settings);
+        store.inherit(setup.members(), settings);
         store.refuseEdited(settings);
         this.cluster = setup.cluster();
         this.self = store.self().node();
@@ -112,7 +113,9 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         this.lanes = lanes;
         this.polling = new QueuedOnce(lanes::loop, this::poll);
         this.list = new MemberList(self, setup.members(), settings, store.record());
-        this.bootstrap = new Bootstrap(store, list.listed(), settings, setup.rule());
+        this.bootstrap =
+                new Bootstrap(
+                        store, list.listed(), settings, setup.rule(), transport.reconnectMax());
         this.handshake = new HistoryHandshake(cluster, store, list, bootstrap, passes, transport);
         this.problems = new Problems(self, setup.onProblem());
         this.connections = new ConnectedNodes(self, list, transport);
@@ -179,6 +182,16 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
     public void found() {
         bootstrap.request();
         wake();
+    }
+
+    @Override
+    public boolean holdsEngine() {
+        return bootstrap.holdsEngine();
+    }
+
+    @Override
+    public boolean isUnchallenged() {
+        return bootstrap.isUnchallenged();
     }
 
     @Override
@@ -322,7 +335,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         connections.update(
                 current, handshake.guests(now), handshake.hearsMajority(current, now), now);
         problems.update(handshake.problems(current, peers, now), now);
-        if (!firstAnswers.isDone() && !handshake.awaitsAnswers(peers, now - startNanos, now)) {
+        if (!firstAnswers.isDone() && !handshake.awaitsAnswers(peers, now)) {
             firstAnswers.complete(Optional.empty());
         }
         return handshake.send(current, peers, now);
@@ -340,7 +353,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate {
         transport.listen(ReservedGroups.HISTORY, EnvelopeListener.prompt(this::onHello));
         transport.start();
         change.ifPresent(ChangeWatch::start);
-        startNanos = lanes.nanoTime();
+        bootstrap.onListening(lanes.nanoTime());
         isRunning = true;
         wake();
     }

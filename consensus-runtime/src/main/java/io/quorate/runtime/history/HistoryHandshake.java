@@ -8,6 +8,7 @@ import io.quorate.api.HistoryStatus.Problem;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,9 +95,11 @@ final class HistoryHandshake {
     void judge(Membership current, List<NodeId> peers, long now) {
         HistoryRecord before = store.record();
         try {
+            Bootstrap.Survey survey = survey(peers, now);
             if (store.history().isEmpty()) {
-                waiting = bootstrap.advance(survey(peers, now), now);
+                waiting = bootstrap.advance(survey, now);
             }
+            bootstrap.watchCallers(survey, now);
             store.history().ifPresent(own -> store.save(learn(own, current)));
         } catch (ConsensusException e) {
             // The record is unchanged, and the next round tries again.
@@ -121,23 +124,25 @@ final class HistoryHandshake {
     }
 
     /** Whether this node has no history, and a peer that may know of one has yet to answer. */
-    boolean awaitsAnswers(List<NodeId> peers, long waitedNanos, long now) {
-        return store.history().isEmpty()
-                && bootstrap.awaitsAnswers(survey(peers, now), waitedNanos);
+    boolean awaitsAnswers(List<NodeId> peers, long now) {
+        return store.history().isEmpty() && bootstrap.awaitsAnswers(survey(peers, now), now);
     }
 
     private Bootstrap.Survey survey(List<NodeId> peers, long now) {
         List<Hello> hellos = new ArrayList<>();
         List<Problem> old = new ArrayList<>();
+        boolean hasUnknownCaller = false;
         for (Contact contact : contacts.values()) {
             if (contact.isRecent(now)) {
                 contact.lastHello().ifPresent(hellos::add);
             }
             contact.oldRelease(store.self().node(), now).ifPresent(old::add);
+            hasUnknownCaller |= contact.callsWithoutHello(now);
         }
         return new Bootstrap.Survey(
                 hellos,
                 old,
+                hasUnknownCaller,
                 transport.links().stream().filter(link -> peers.contains(link.peer())).toList());
     }
 
@@ -182,6 +187,13 @@ final class HistoryHandshake {
                 contacts.keySet().stream()
                         .filter(node -> contact(node).isOnlyOldRelease(now))
                         .collect(Collectors.toUnmodifiableSet());
+        boolean areConnected = true;
+        for (PeerLink link : transport.links()) {
+            if (peers.contains(link.peer())) {
+                contact(link.peer()).onLink(link);
+                areConnected &= link.connected();
+            }
+        }
         boolean areSettled = true;
         for (Map.Entry<NodeId, Contact> each : contacts.entrySet()) {
             Contact contact = each.getValue();
@@ -197,7 +209,9 @@ final class HistoryHandshake {
                 send(each.getKey(), hello(each.getKey(), asks, current));
             }
         }
-        return areSettled ? INTERVAL_NANOS : interval;
+        long delay = areSettled ? INTERVAL_NANOS : interval;
+        boolean isWatching = !areConnected || bootstrap.isListening(now);
+        return isWatching ? Math.min(delay, Bootstrap.CALL_NANOS) : delay;
     }
 
     private Hello hello(NodeId to, boolean asks, Membership current) {

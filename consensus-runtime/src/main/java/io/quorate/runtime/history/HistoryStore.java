@@ -306,11 +306,8 @@ public final class HistoryStore {
         }
     }
 
-    /**
-     * Gives a history to a storage that needs no peer for that: one that has run without an
-     * identity, or that of a voter whose engine decides without any message.
-     */
-    void beginAlone(List<Member> listed, GroupSettings settings) {
+    /** Gives a history to a storage that has run without one, as those of 0.3.0 have. */
+    void inherit(List<Member> listed, GroupSettings settings) {
         Membership list = Membership.initial(listed);
         if (history().isPresent()) {
             history()
@@ -318,9 +315,7 @@ public final class HistoryStore {
                     .ifPresent(own -> revise(own, list));
             return;
         }
-        boolean decidesAlone =
-                !hasManyGroups
-                        && settings.soleDecider(list.voters()).equals(Optional.of(self.node()));
+
         List<NodeStorage> first = new ArrayList<>(peers);
         // Shared histories can conflict, but must not over a node that is long gone.
         first.removeIf(peer -> hasManyGroups && !list.contains(peer.node()));
@@ -328,7 +323,8 @@ public final class HistoryStore {
         if (first.size() > 1) {
             Origin origin = hasManyGroups ? Origin.SHARED : Origin.INHERITED;
             save(record.with(History.of(origin, listed, 0, first).with(settings)));
-        } else if (decidesAlone && !isReplacement) {
+        } else if (hasVoted
+                && settings.soleDecider(list.voters()).equals(Optional.of(self.node()))) {
             save(record.with(History.of(Origin.FOUNDED, listed, beginning, first).with(settings)));
         } else if (hasVoted) {
             throw new ConsensusError.Invalid(

@@ -158,6 +158,15 @@ final class MemberList {
                     new Problem(
                             Kind.MEMBER_LIST, self, text.formatted(self, history.unmetVoters())));
         }
+        if (wasFounded && listed.voters().equals(List.of(self)) && current.voters().size() > 1) {
+            String text =
+                    "node %s is started with the voters %s, but its group has %s; without its data, it could bootstrap a second group";
+            return Optional.of(
+                    new Problem(
+                            Kind.MEMBER_LIST,
+                            self,
+                            text.formatted(self, listed.voters(), current.voters())));
+        }
         if (!hasOtherVoters(history, current) && (!wasFounded || fits(record, current))) {
             return Optional.empty();
         }

@@ -333,10 +333,13 @@ final class BootHandshake implements PeerGate {
     /**
      * Allows a node with newly created storage to send, once it and the peers that have
      * acknowledged it are a majority of the initial members. If any of these peers remembers an
-     * earlier storage of this node, the loss is detected first.
+     * earlier storage of this node, the loss is detected first. A held engine has done nothing, so
+     * its storage must still count as new at the next start.
      */
     private void checkEstablished() {
-        if (!boots.isEstablished() && knownTo.size() >= initialSize / 2) {
+        if (!boots.isEstablished()
+                && knownTo.size() >= initialSize / 2
+                && !EngineHold.isOn(context.transport())) {
             boots.establish();
             isDirty = true;
         }

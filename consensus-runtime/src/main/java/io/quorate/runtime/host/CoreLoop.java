@@ -123,6 +123,9 @@ final class CoreLoop<M> implements Loop<M> {
 
     private long uncheckedTicks;
 
+    /** False once the {@link EngineHold} has let go. */
+    private boolean mayBeHeld = true;
+
     /** How many items of the current batch have been started. */
     private int begun;
 
@@ -495,6 +498,12 @@ final class CoreLoop<M> implements Loop<M> {
 
     @Override
     public void step(Input<M> input) {
+        if (mayBeHeld && input instanceof Input.Tick) {
+            mayBeHeld = EngineHold.isOn(context.transport());
+            if (mayBeHeld) {
+                return;
+            }
+        }
         core.step(input, effects);
         core.checkInvariants();
     }

@@ -2,9 +2,7 @@ package io.quorate.runtime.node;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.Membership;
 import io.quorate.runtime.host.UnfinishedCalls;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +29,7 @@ final class GroupFounding {
             throw invalid(
                     "this node stores a group "
                             + group
-                            + " that began with other members; open it, or remove it first");
+                            + " that began with other members; open it, or destroy it first");
         } else if (!founding.engine().equals(stored.founding().engine())) {
             warnIfUnnamed(stored, founding.engine(), node);
         } else if (!founding.settings().isEmpty()) {
@@ -59,14 +57,10 @@ final class GroupFounding {
                             + applied
                             + "; give each group an empty one of its own");
         }
-        // A new replica may adopt a peer's later Lineage (which tells the lives of a group apart)
-        // until it first accepts a message. A sole voter decides without any message, so its
-        // Lineage is final at once.
-        boolean decidesAlone =
-                Membership.initial(founding.members()).voters().equals(List.of(node.self()));
+
         Lineage lineage =
                 node.catalog().nextLineage(group, GroupRestore.foundersOf(group, founding, node));
-        node.catalog().add(group, lineage, decidesAlone, 0, founding);
+        node.catalog().add(group, lineage, false, 0, founding);
     }
 
     private static ConsensusException invalid(String problem) {

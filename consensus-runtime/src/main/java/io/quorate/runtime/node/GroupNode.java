@@ -7,6 +7,7 @@ import io.quorate.api.DurableStateMachine;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.HistoryStatus;
 import io.quorate.api.Member;
+import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeStatus;
 import io.quorate.api.PeerLink;
@@ -18,6 +19,7 @@ import io.quorate.api.TransportChangeStatus;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.backup.BackupScheduler;
+import io.quorate.runtime.backup.StagedBackup;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.group.EventSummary;
@@ -65,6 +67,9 @@ public final class GroupNode implements ReplicaRuntime.Node {
 
     /** The groups that are being added, opened, joined or removed. Guarded by this. */
     private final Set<Integer> changing = new HashSet<>();
+
+    /** The numbers that {@link #add} accepts although this node has had them. */
+    private final Set<Integer> reusable = ConcurrentHashMap.newKeySet();
 
     /** The last repair of each group, for which a caller may wait. */
     private final Map<Integer, CompletableFuture<Void>> repairs = new ConcurrentHashMap<>();
@@ -161,8 +166,10 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 group,
                 () -> {
                     Founding founding = settings.founding(engine, ofGroup, members);
+                    requireUnremoved(group);
                     restores.refresh(group);
                     GroupFounding.store(group, founding, state.lastApplied(), node);
+                    reusable.remove(group);
                     Engines engines =
                             settings.engines().with(founding.engine(), founding.settings());
                     if (state instanceof DurableStateMachine) {
@@ -173,6 +180,22 @@ public final class GroupNode implements ReplicaRuntime.Node {
                             build(group, state, Optional.empty(), engines),
                             node.catalog()::awaitDurable);
                 });
+    }
+
+    private void requireUnremoved(int group) {
+        // An operator who has restored a backup for the number wants a new group too.
+        if (hasHosted(group)
+                && !stores(group)
+                && !reusable.contains(group)
+                && !new StagedBackup(node.plan().folder(), group).exists()) {
+            throw invalid(
+                    "node %s has removed its replica of group %d, which may go on elsewhere, and adding it would bootstrap a second one; skip it if hasHosted says so, or join it. Only to use the number for a new, empty group, call destroy first"
+                            .formatted(node.self(), group));
+        }
+    }
+
+    private boolean stores(int group) {
+        return node.catalog().contents().get(group) != null;
     }
 
     @Override
@@ -190,6 +213,8 @@ public final class GroupNode implements ReplicaRuntime.Node {
                     Founding founding =
                             settings.founding(engine, ofGroup, List.of(node.plan().self()));
                     GroupFounding.store(group, founding, 0, node);
+                    // The caller's plan says that the group is new, so it waits for nothing.
+                    node.catalog().update(group, replica -> replica.havingMet(replica.lineage()));
                     node.catalog().awaitDurable();
                     return true;
                 });
@@ -242,6 +267,9 @@ public final class GroupNode implements ReplicaRuntime.Node {
         if (why != null) {
             group.fail(why);
             throw why.asException();
+        }
+        if (!group.tryBegin()) {
+            loop.awaitVoters(group);
         }
         return group;
     }
@@ -376,7 +404,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
     }
 
     private long store(int group, NodeMessage.Granted joined, Map<String, String> own) {
-        if (node.catalog().contents().get(group) != null) {
+        if (stores(group)) {
             throw invalid("group " + group + " was added while this node was joining it");
         }
         Founding given = joined.founding();
@@ -384,6 +412,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
         merged.putAll(own);
         Founding founding = settings.founding(given.engine(), merged, given.members());
         node.catalog().add(group, joined.lineage(), true, joined.position(), founding);
+        reusable.remove(group);
         node.catalog().awaitDurable();
         return joined.position();
     }
@@ -410,6 +439,41 @@ public final class GroupNode implements ReplicaRuntime.Node {
         CompletableFuture<Void> changed = granted.thenRun(() -> {});
         changed.whenComplete((done, failed) -> granted.cancel(false));
         return changed;
+    }
+
+    /**
+     * The replica's own log cannot tell: a leader may send nothing more to a member that it
+     * removes.
+     */
+    @Override
+    public CompletableFuture<Void> requestRemoval(int group) {
+        requireUsable(group);
+        StoredReplica stored = node.catalog().contents().get(group);
+        if (stored == null) {
+            return CompletableFuture.allOf();
+        }
+        List<Member> nodes = new ArrayList<>(node.plan().nodes());
+        nodes.addAll(stored.founding().members());
+        CompletableFuture<NodeMessage.Members> confirmed =
+                confirmMembers(group, withPresent(group, nodes));
+        CompletableFuture<Void> allowed =
+                confirmed.thenAccept(answer -> requireNoVoter(group, answer.members()));
+        allowed.whenComplete((done, failed) -> confirmed.cancel(false));
+        return allowed;
+    }
+
+    private void requireNoVoter(int group, Membership members) {
+        if (members.voters().contains(node.self())) {
+            throw invalid(
+                    "node %s is a voter of group %d, which counts on its log; take it out of the members first. Only to end the whole group, call destroy on each member"
+                            .formatted(node.self(), group));
+        }
+    }
+
+    @Override
+    public void destroy(int group) {
+        remove(group);
+        reusable.add(group);
     }
 
     @Override

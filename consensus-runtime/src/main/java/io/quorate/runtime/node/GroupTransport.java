@@ -1,6 +1,7 @@
 package io.quorate.runtime.node;
 
 import io.quorate.api.Channel;
+import io.quorate.api.Concern;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Envelope;
@@ -9,12 +10,15 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
+import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.api.support.TransferBudget;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.host.EngineHold;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +26,10 @@ import org.jspecify.annotations.Nullable;
  * The node's transport as one group sees it. Its envelopes travel as {@link GroupFrame}s, and its
  * members are added to those of the other groups.
  */
-final class GroupTransport implements Transport {
+final class GroupTransport implements Transport, EngineHold, ReplicaRuntime.Founder {
 
     /** Callbacks to the group. */
-    interface Owner {
+    interface Owner extends EngineHold, ReplicaRuntime.Founder {
         EngineStatus status();
 
         /** As in the status, but cheap enough for each message. */
@@ -258,6 +262,26 @@ final class GroupTransport implements Transport {
     @Override
     public TransferBudget transfers() {
         return shared.transfers();
+    }
+
+    @Override
+    public boolean holdsEngine() {
+        return owner.holdsEngine();
+    }
+
+    @Override
+    public void found() {
+        owner.found();
+    }
+
+    @Override
+    public boolean isFounded() {
+        return owner.isFounded();
+    }
+
+    @Override
+    public Optional<Concern> whyNotFounded() {
+        return owner.whyNotFounded();
     }
 
     @Override

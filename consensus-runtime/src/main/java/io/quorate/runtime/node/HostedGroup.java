@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Callbacks;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.GroupAdmin;
@@ -19,6 +20,7 @@ import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.group.RemovalWatch;
+import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.host.HostedReplica;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.session.ReplicaSessions;
@@ -49,6 +51,11 @@ final class HostedGroup implements ReplicaRuntime.Group {
     private final Founding founding;
     private final GroupCatalog catalog;
     private final PeerAdmission admission;
+    private final ReplicaRuntime.Gate gate;
+
+    /** Whether the replica is new, and a quorum by itself. */
+    private final boolean decidesAlone;
+
     private final SharedHost host;
     private final GroupStorage storage;
     private final GroupTransport transport;
@@ -83,7 +90,18 @@ final class HostedGroup implements ReplicaRuntime.Group {
         this.founding = stored.founding();
         this.catalog = node.catalog();
 
-        this.admission = new PeerAdmission(stored, catalog, node.peers());
+        this.admission =
+                new PeerAdmission(
+                        stored,
+                        catalog,
+                        node.peers(),
+                        new GroupBootstrap.Policy(node.plan().founding(), gate::isUnchallenged));
+        this.gate = gate;
+        this.decidesAlone =
+                !stored.hasMet()
+                        && GroupSettings.of(engines.needed(founding.engine()), ofFirstEngine)
+                                .soleDecider(Membership.initial(founding.members()).voters())
+                                .equals(Optional.of(node.self()));
         this.host = new SharedHost(number, node, admission);
         this.storage = new GroupStorage(number, node.storage(), catalog);
         this.transport =
@@ -138,11 +156,9 @@ final class HostedGroup implements ReplicaRuntime.Group {
                 .historyIds(() -> historyIds(gate.historyIds(), incarnation));
     }
 
-    /** A founder may take another lineage until it meets a peer, unless it decides alone. */
+    /** A founder may take another lineage until it has met its group. */
     private List<String> historyIds(List<String> ofNode, String incarnation) {
-        NodeId self = group.context().self();
-        if (!admission.hasMet()
-                && !Membership.initial(founding.members()).voters().equals(List.of(self))) {
+        if (!admission.hasMet()) {
             return List.of();
         }
         return Stream.concat(ofNode.stream(), Stream.of(incarnation))
@@ -179,6 +195,22 @@ final class HostedGroup implements ReplicaRuntime.Group {
             close();
             throw e;
         }
+    }
+
+    /** Lets a new replica begin its group if it may, and returns whether it need wait no longer. */
+    boolean tryBegin() {
+        if (!admission.hasBegun() && admission.bootstrap().isAllowed()) {
+            try {
+                admission.begin(decidesAlone);
+            } catch (ConsensusException closedOrLogFailed) {
+                return false;
+            }
+            // A request has woken the replica, and its first election has reached nobody.
+            if (!isAsleep()) {
+                engine.campaign();
+            }
+        }
+        return admission.hasBegun();
     }
 
     int number() {
@@ -321,6 +353,30 @@ final class HostedGroup implements ReplicaRuntime.Group {
         @Override
         public EngineStatus status() {
             return engine.status();
+        }
+
+        @Override
+        public boolean holdsEngine() {
+            return decidesAlone && !admission.hasBegun();
+        }
+
+        @Override
+        public void found() {
+            if (!admission.hasBegun()) {
+                admission.bootstrap().request();
+                gate.found();
+                tryBegin();
+            }
+        }
+
+        @Override
+        public boolean isFounded() {
+            return admission.hasMet();
+        }
+
+        @Override
+        public Optional<Concern> whyNotFounded() {
+            return admission.whyNotBegun();
         }
 
         @Override

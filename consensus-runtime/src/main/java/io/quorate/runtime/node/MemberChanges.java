@@ -63,7 +63,7 @@ final class MemberChanges {
                                                 + learner
                                                 + " stores another group with the number "
                                                 + join.group()
-                                                + "; remove that one first"));
+                                                + "; destroy that one first"));
                     }
                     if (!isStored && now.voters().contains(learner)) {
                         return refuse(

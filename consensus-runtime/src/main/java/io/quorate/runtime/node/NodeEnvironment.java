@@ -47,6 +47,8 @@ public record NodeEnvironment(
         if (transport instanceof NestedTransport guarded) {
             return guarded;
         }
+        // Any two nodes may share a history, since it holds no data. The plan's rule is for the
+        // groups.
         return HistoryGate.open(
                 new HistoryGate.Setup(
                         plan.cluster(), plan.nodes(), GroupSettings.NONE, FoundingRule.MAJORITY),

@@ -45,6 +45,7 @@ final class NodeLoop {
     private final LogBudget logBudget;
     private final PendingRestores restores;
     private final MemberRequests memberRequests;
+    private final Rollcall rollcall;
     private final OpenResults results = new OpenResults();
     private final long boot;
 
@@ -89,6 +90,7 @@ final class NodeLoop {
         this.balancer = new LeaderBalancer(node, groups, window, balances);
         this.logBudget = new LogBudget(node, groups::get);
         this.memberRequests = new MemberRequests(node, groups::get);
+        this.rollcall = new Rollcall(node);
     }
 
     /**
@@ -223,6 +225,13 @@ final class NodeLoop {
         return outcome;
     }
 
+    /**
+     * Lets an open replica that has not met its group begin, once it may. Any thread may call it.
+     */
+    void awaitVoters(HostedGroup group) {
+        onLoop(() -> rollcall.onOpened(group));
+    }
+
     /** Returns {@code result}, which fails if the node is closed first. */
     <T> CompletableFuture<T> untilClosed(CompletableFuture<T> result) {
         return results.add(result);
@@ -245,6 +254,9 @@ final class NodeLoop {
         }
         if (message instanceof NodeMessage.Restoring restoring && peer != null) {
             peer.onRestoring(restoring.groups());
+        }
+        if (message instanceof NodeMessage.Added added) {
+            rollcall.receive(envelope.from(), added);
         }
         if (peer == null) {
             // A node that remembers an earlier boot of this one would drop the answer.
@@ -276,6 +288,7 @@ final class NodeLoop {
         restores.announce();
         greetPeers(now);
         memberRequests.onTick();
+        rollcall.onTick();
 
         window.onTick();
         balancer.onTick(wakes.isBusy() || opening.isRapid(), now);

@@ -21,9 +21,10 @@ sealed interface NodeMessage {
     /**
      * What this build understands. It travels as the generation of each envelope, where older
      * builds ignore it, and send 0. A node of version 1 takes {@link Bundle}s and {@link Clock}s,
-     * and its heartbeats stand in for those of its idle groups.
+     * and its heartbeats stand in for those of its idle groups. One of version 2 takes {@link
+     * Added}.
      */
-    int VERSION = 1;
+    int VERSION = 2;
 
     int kind();
 
@@ -236,7 +237,9 @@ sealed interface NodeMessage {
         }
     }
 
-    /** The sender's wall clock, for all its groups. Only peers of {@link #VERSION} 1 get it. */
+    /**
+     * The sender's wall clock, for all its groups. Only peers from {@link #VERSION} 1 on get it.
+     */
     record Clock(long millis) implements NodeMessage {
         @Override
         public int kind() {
@@ -246,6 +249,42 @@ sealed interface NodeMessage {
         @Override
         public void writeTo(DataOutputStream out) throws IOException {
             out.writeLong(millis);
+        }
+    }
+
+    /** Names groups that the sender stores, in a {@link Rollcall}. */
+    record Added(List<Entry> entries, boolean wantsReply) implements NodeMessage {
+
+        /**
+         * One of the sender's replicas.
+         *
+         * @param hasMet see {@link StoredReplica#hasMet}
+         */
+        record Entry(int group, Lineage lineage, boolean hasMet) {}
+
+        @Override
+        public int kind() {
+            return 11;
+        }
+
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            out.writeInt(entries.size());
+            for (Entry entry : entries) {
+                out.writeShort(entry.group);
+                entry.lineage.writeTo(out);
+                out.writeBoolean(entry.hasMet);
+            }
+            out.writeBoolean(wantsReply);
+        }
+
+        static Added readFrom(DataInputStream in) throws IOException {
+            List<Entry> entries = new ArrayList<>();
+            for (int left = Fields.count(in); left > 0; left--) {
+                entries.add(
+                        new Entry(in.readUnsignedShort(), Lineage.readFrom(in), in.readBoolean()));
+            }
+            return new Added(entries, in.readBoolean());
         }
     }
 
@@ -296,6 +335,7 @@ sealed interface NodeMessage {
                             case 8 -> new Restoring(Heartbeat.readGroups(in));
                             case 9 -> new Absent(in.readLong());
                             case 10 -> new Clock(in.readLong());
+                            case 11 -> Added.readFrom(in);
                             default -> throw new IllegalArgumentException("kind " + kind);
                         });
     }

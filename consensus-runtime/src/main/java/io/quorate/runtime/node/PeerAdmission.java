@@ -6,6 +6,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -24,6 +25,8 @@ import org.slf4j.LoggerFactory;
  *       differ. A founder that has accepted no message yet therefore adopts a peer's higher count.
  *       It first waits, since its application may be about to remove and add it once more: it would
  *       then count higher than its peers, and could never return to a life in which it took part.
+ *   <li>A founder sends nothing until its {@link GroupBootstrap} allows it, or a founder that was
+ *       allowed to has sent it a message.
  *   <li>A founder takes part once half of the founders have acknowledged its node's boot. If the
  *       node has lost earlier data, one of them detects that.
  *   <li>A founder without a backup does not begin while another founder says that it has one.
@@ -45,12 +48,14 @@ final class PeerAdmission {
     private final PeerNodes peers;
     private final Founding founding;
     private final BooleanSupplier isRestored;
+    private final GroupBootstrap bootstrap;
 
     /** The peers whose last message came from a group with other founders. */
     private final Set<NodeId> strangers = ConcurrentHashMap.newKeySet();
 
     private volatile Lineage lineage;
     private volatile boolean hasMet;
+    private volatile boolean hasBegun;
     private volatile long joinedAt;
 
     /** The latest life that the replica has heard of before it has met a peer, or else its own. */
@@ -62,7 +67,12 @@ final class PeerAdmission {
     private volatile boolean hasWarned;
     private volatile boolean isClosed;
 
-    PeerAdmission(StoredReplica replica, GroupCatalog catalog, PeerNodes peers) {
+    PeerAdmission(
+            StoredReplica replica,
+            GroupCatalog catalog,
+            PeerNodes peers,
+            GroupBootstrap.Policy policy) {
+        this.bootstrap = new GroupBootstrap(replica, policy, peers);
         this.group = replica.group();
         this.catalog = catalog;
         this.peers = peers;
@@ -86,9 +96,31 @@ final class PeerAdmission {
         return joinedAt;
     }
 
+    GroupBootstrap bootstrap() {
+        return bootstrap;
+    }
+
+    /** Whether the replica has met its group, or may begin it. Once true, it stays true. */
+    boolean hasBegun() {
+        return hasMet || hasBegun;
+    }
+
+    /**
+     * Lets the replica begin its group.
+     *
+     * @param decidesAlone whether it needs no message for that. Its lineage is then final at once
+     */
+    synchronized void begin(boolean decidesAlone) {
+        if (decidesAlone && !hasMet) {
+            store(replica -> replica.havingMet(lineage));
+            hasMet = true;
+        }
+        hasBegun = true;
+    }
+
     boolean maySendTo(NodeId peer) {
         return peers.knowsThisBoot(peer)
-                && (hasMet || (adoptionTick == NEVER ? isEstablished() : meet(latest)));
+                && (hasMet || (adoptionTick == NEVER ? hasBegun && isEstablished() : meet(latest)));
     }
 
     private boolean isEstablished() {
@@ -102,17 +134,23 @@ final class PeerAdmission {
         return peers.isRestoring(peer, group) && !isRestored.getAsBoolean();
     }
 
-    /** Names the members whose replicas did not begin like this one. */
+    /** Names the voters that a new replica waits for, and those that did not begin like it. */
     List<Concern> concerns(EngineStatus status) {
         // Followers do not hear from each other, and so would never learn that one was put right.
         if (status.leader().isPresent() && !status.leading()) {
             strangers.clear();
         }
-        return status.membership().members().stream()
-                .map(Member::id)
-                .filter(peer -> hasMissingBackup(peer) || strangers.contains(peer))
-                .map(this::concernAbout)
-                .toList();
+        List<Concern> concerns =
+                status.membership().members().stream()
+                        .map(Member::id)
+                        .filter(peer -> hasMissingBackup(peer) || strangers.contains(peer))
+                        .map(this::concernAbout)
+                        .toList();
+        return concerns.isEmpty() ? whyNotBegun().stream().toList() : concerns;
+    }
+
+    Optional<Concern> whyNotBegun() {
+        return hasBegun() ? Optional.empty() : bootstrap.concern();
     }
 
     private Concern concernAbout(NodeId peer) {
@@ -127,15 +165,25 @@ final class PeerAdmission {
                                     hasMet
                                             ? "runs that group without it"
                                             : "waits, since it has none"),
-                    "to use the backup, remove the group from the nodes without it, restore it there, and add it again",
+                    "to use the backup, destroy the group on the nodes without it, restore it there, and add it again",
                     "");
         }
         return new Concern(
                 "other-history",
                 "group %s did not begin with the same backup, members and engine on the nodes %s and %s, which have separate data"
                         .formatted(group, peers.self(), peer),
-                "remove the wrong replica; an initial member then adds it like the others, and any other node joins",
+                "destroy the wrong replica; an initial member then adds it like the others, and any other node joins",
                 "");
+    }
+
+    /** Notes a voter's answer to a {@link Rollcall}. */
+    void onAdded(NodeId voter, NodeMessage.Added.Entry theirs) {
+        if (theirs.lineage().founders() == lineage.founders()) {
+            strangers.remove(voter);
+            bootstrap.onAdded(voter, theirs);
+        } else {
+            refuse(voter, theirs.lineage());
+        }
     }
 
     /**
@@ -195,9 +243,9 @@ final class PeerAdmission {
     }
 
     private static String describeLaterLife(NodeId from) {
-        return "was removed and added again there. If this group should go on, take node "
+        return "was destroyed and added again there. If this group should go on, take node "
                 + from
-                + " out of its members, and let that node remove it and join. Only if it was meant to end, remove it here too, which deletes its data";
+                + " out of its members, and let that node destroy it and join. Only if it was meant to end, destroy it here too, which deletes its data";
     }
 
     private String describeOtherFounders() {
@@ -205,7 +253,7 @@ final class PeerAdmission {
                 + founding.engine()
                 + " and the members "
                 + founding.members().stream().map(Member::id).toList()
-                + ", and from the same backup or none. These are two groups, with separate data. Remove the wrong one; an initial member then adds it like the others, and any other node joins";
+                + ", and from the same backup or none. These are two groups, with separate data. Destroy the wrong one; an initial member then adds it like the others, and any other node joins";
     }
 
     /**

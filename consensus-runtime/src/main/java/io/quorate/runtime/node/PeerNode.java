@@ -33,11 +33,13 @@ final class PeerNode {
     /** How long a reading of the peer's clock is used. */
     private static final long CLOCK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private static final int UNKNOWN_VERSION = -1;
+
     private record Clock(long millis, long atNanos) {}
 
     private final NodeId id;
     private final PeerOutbox outbox;
-    private volatile int version;
+    private volatile int version = UNKNOWN_VERSION;
     private volatile @Nullable Clock clock;
     private final AtomicInteger silentTicks = new AtomicInteger(SILENT_TICKS);
     private volatile boolean knowsThisBoot;
@@ -78,10 +80,20 @@ final class PeerNode {
     }
 
     /**
-     * Whether the peer's last heartbeat has announced {@link NodeMessage#VERSION}, or a later one.
+     * Whether the peer's last heartbeat has announced {@link NodeMessage#VERSION} 1, or a later
+     * one.
      */
     boolean isCurrent() {
-        return version >= NodeMessage.VERSION;
+        return version >= 1;
+    }
+
+    boolean answersRollcalls() {
+        return version >= 2;
+    }
+
+    /** Whether the peer is up, and a heartbeat has shown that it answers no {@link Rollcall}. */
+    boolean isUpWithoutRollcalls() {
+        return isAlive && version != UNKNOWN_VERSION && !answersRollcalls();
     }
 
     /** See {@link GroupHost#vouchesFor}. */

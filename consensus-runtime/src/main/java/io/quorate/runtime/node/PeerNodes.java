@@ -169,6 +169,12 @@ final class PeerNodes {
         return peer == null ? node.equals(self) : peer.isAlive();
     }
 
+    /** See {@link PeerNode#isUpWithoutRollcalls}. */
+    boolean isUpWithoutRollcalls(NodeId node) {
+        PeerNode peer = peers.get(node);
+        return peer != null && peer.isUpWithoutRollcalls();
+    }
+
     /** Whether a peer has lately named the group among its {@link PendingRestores}. */
     boolean isRestoring(NodeId node, int group) {
         PeerNode peer = peers.get(node);

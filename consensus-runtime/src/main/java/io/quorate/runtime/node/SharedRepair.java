@@ -234,7 +234,7 @@ public final class SharedRepair {
                         () ->
                                 node.storage()
                                         .corrupt(
-                                                "group %d lacks %s, and has no other member; salvage its data, and remove it"
+                                                "group %d lacks %s, and has no other member; salvage its data, and destroy it"
                                                         .formatted(replica.group(), missing)));
     }
 

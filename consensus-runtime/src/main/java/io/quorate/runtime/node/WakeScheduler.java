@@ -217,6 +217,9 @@ final class WakeScheduler {
     }
 
     private Need needWithoutLeader(HostedGroup group, Asleep state, long nowNanos) {
+        if (!group.admission().hasBegun()) {
+            return Need.WAITING;
+        }
         if (opening.isRapid()
                 && nowNanos - state.sinceNanos() < DEFERRED_TIMEOUTS * node.timeoutNanos()) {
             return Need.WAITING;

@@ -8,7 +8,7 @@
  * <ul>
  *   <li>One group: {@code HostedGroup}, with its views of the node, {@code GroupStorage}, {@code
  *       GroupTransport} and {@code SharedHost}. It begins by a {@code GroupFounding} or a {@code
- *       GroupRestore}.
+ *       GroupRestore}, once its {@code GroupBootstrap} has heard the voters in a {@code Rollcall}.
  *   <li>What the node stores about its groups: {@code GroupCatalog}, {@code StoredReplica}, {@code
  *       Lineage}. {@link SharedRepair} repairs the storage, and {@link StoppedNode} reads it for
  *       tools.

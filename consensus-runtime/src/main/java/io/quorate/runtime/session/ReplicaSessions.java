@@ -304,7 +304,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         SessionProposer proposer =
                 new SessionProposer(
                         engine, deduplicator, clocks, versioning.stamper(), lanes::nanoTime);
-        Route route = new Route(context.self(), engine, link, clocks, proposer, this::keysMax);
+        Route route = new Route(context, engine, link, clocks, proposer, this::keysMax);
         MemoryBudget memory = NodeBudget.requestsOf(context, lanes);
         running =
                 new Running(

@@ -1,9 +1,13 @@
 package io.quorate.runtime.session;
 
+import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.EngineContext;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.Transport;
 import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.host.HostedEngine;
@@ -37,6 +41,7 @@ final class Route {
             Optional<ConsensusError> failure) {}
 
     private final NodeId self;
+    private final Transport transport;
     private final ConsensusEngine engine;
     private final ForwardLink link;
     private final PeerClocks clocks;
@@ -45,14 +50,15 @@ final class Route {
     private volatile @Nullable View view;
 
     Route(
-            NodeId self,
+            EngineContext context,
             ConsensusEngine engine,
             ForwardLink link,
             PeerClocks clocks,
             SessionProposer proposer,
             IntSupplier keysMax) {
         this.keysMax = keysMax;
-        this.self = self;
+        this.self = context.self();
+        this.transport = context.transport();
         this.engine = engine;
         this.link = link;
         this.clocks = clocks;
@@ -118,12 +124,19 @@ final class Route {
     }
 
     /**
-     * Explains why a command timed out: says so if this node is not a member of the group.
-     * Otherwise returns {@code refusal}, or a description of the engine's state if that is empty.
-     * The refusal is usually the latest one that the {@link Submitter} got, for any of its
-     * commands.
+     * Explains why a command timed out: says so if this node waits to bootstrap its group, or is
+     * not a member of it. Otherwise returns {@code refusal}, or a description of the engine's state
+     * if that is empty. The refusal is usually the latest one that the {@link Submitter} got, for
+     * any of its commands.
      */
     String explain(String refusal) {
+        Optional<Concern> waiting =
+                transport instanceof ReplicaRuntime.Founder founder
+                        ? founder.whyNotFounded()
+                        : Optional.empty();
+        if (waiting.isPresent()) {
+            return waiting.get().message();
+        }
         if (!engine.status().membership().contains(self)) {
             return "node " + self + " is not a member of the group";
         }

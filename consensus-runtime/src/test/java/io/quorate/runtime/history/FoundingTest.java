@@ -8,15 +8,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.HistoryStatus.Kind;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.runtime.history.GateRig.Node;
+import io.quorate.runtime.host.BootTokens;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When nodes without data begin a history, and when they must not. */
 class FoundingTest {
@@ -35,12 +42,14 @@ class FoundingTest {
     }
 
     @Test
-    void allVotersFoundAtOnceAndThenSayLittle() {
+    void allVotersFoundOnceTheyHaveListenedAndThenSayLittle() {
         for (String name : new String[] {"a1", "a2", "a3"}) {
             rig.start(name, ALL, voters("a", 1, 2, 3));
         }
         assertThat(rig.passes("a1", "a2")).isFalse();
-        rig.pass(Duration.ofMillis(300));
+        rig.pass(Duration.ofSeconds(2));
+        assertThat(rig.node("a1").id()).isEmpty();
+        rig.pass(Duration.ofSeconds(1));
 
         assertThat(rig.node("a1").id()).isPresent().isEqualTo(rig.node("a3").id());
         assertThat(rig.passes("a1", "a2")).isTrue();
@@ -48,6 +57,83 @@ class FoundingTest {
         rig.pass(LONG);
         assertThat(rig.hellos - sent).isLessThanOrEqualTo(6 * LONG.toSeconds());
         assertThat(rig.node("a1").logged).isEmpty();
+    }
+
+    /** Bootstraps the first voters, adds the others up to node 5, and wipes the first ones. */
+    private void growAndWipe(int... first) {
+        List<Member> all = voters("a", 1, 2, 3, 4, 5);
+        IntStream.of(first).forEach(id -> rig.start("a" + id, ALL, voters("a", first)));
+        rig.pass(LONG);
+        IntStream.of(first).forEach(id -> rig.node("a" + id).changeMembers(9, all));
+        for (int id = first.length + 1; id <= all.size(); id++) {
+            Node added = rig.start("a" + id, ALL, all);
+            rig.pass(Duration.ofSeconds(2));
+            added.changeMembers(9, all);
+        }
+        rig.pass(LONG);
+        for (int id : first) {
+            rig.stop("a" + id);
+            rig.wipe("a" + id);
+        }
+        rig.pass(LONG);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 700, 1_400, 2_100})
+    void allFirstVotersOfAGrownGroupHearItsCallsBeforeTheyFound(int laterMillis) {
+        growAndWipe(1, 2);
+        rig.pass(Duration.ofMillis(laterMillis));
+        rig.start("a1", ALL, voters("a", 1, 2));
+        rig.start("a2", ALL, voters("a", 1, 2));
+        rig.pass(LONG);
+
+        assertThat(rig.node("a1").failure).isInstanceOf(ConsensusError.Amnesia.class);
+        assertThat(rig.node("a1").id()).isEmpty();
+        assertThat(rig.node("a2").id()).isEmpty();
+    }
+
+    @Test
+    void aLoneVoterThatItsGroupHasCalledFoundsOnlyOnRequestAndOnlyOnceThatIsGone() {
+        growAndWipe(1);
+        Node called = rig.start("a1", ALL, voters("a", 1));
+        rig.pass(LONG);
+        called.gate.found();
+        rig.pass(LONG);
+        assertThat(called.gate.holdsEngine()).isTrue();
+        assertThat(called.problems()).containsExactly(Kind.MEMBER_LIST);
+
+        rig.stop("a1", "a2", "a3", "a4", "a5");
+        Node alone = rig.start("a1", ALL, voters("a", 1));
+        rig.pass(LONG);
+        assertThat(alone.gate.holdsEngine()).isTrue();
+        assertThat(alone.problems()).containsExactly(Kind.NOT_FOUNDED);
+
+        alone.gate.found();
+        rig.pass(Duration.ofMillis(10));
+        assertThat(alone.gate.holdsEngine()).isFalse();
+    }
+
+    @Test
+    void aLoneVoterWaitsForTheHelloOfANodeThatSendsEnvelopes() {
+        Node lone = rig.start("a1", ALL, voters("a", 1));
+        rig.pass(Duration.ofSeconds(2));
+        lone.receives(GateRig.message(NodeId.of(2), NodeId.of(1)), BootTokens.of(new UUID(1, 2)));
+
+        rig.pass(Duration.ofSeconds(4));
+        assertThat(lone.id()).isEmpty();
+        rig.pass(Duration.ofSeconds(3));
+        assertThat(lone.id()).isPresent();
+    }
+
+    @Test
+    void aLoneVoterHonoursTheRuleManual() {
+        Node lone = rig.start("a1", MANUAL, voters("a", 1));
+        rig.pass(LONG);
+        assertThat(lone.gate.holdsEngine()).isTrue();
+
+        lone.gate.found();
+        rig.pass(Duration.ofMillis(10));
+        assertThat(lone.id()).isPresent();
     }
 
     @Test
@@ -194,6 +280,7 @@ class FoundingTest {
     @Test
     void newNodesHearAMemberThatDoesNotListThemAndNeverFoundWithoutIt() {
         Node first = rig.start("a1", MAJORITY, voters("a", 1));
+        rig.pass(LONG);
         rig.start(MAJORITY, "a2", "a3");
         assertThat(rig.node("a2").logged)
                 .singleElement()

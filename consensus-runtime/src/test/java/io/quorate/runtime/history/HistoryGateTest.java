@@ -6,6 +6,7 @@ import static io.quorate.runtime.history.GateRig.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.ConsensusError;
 import io.quorate.api.HistoryStatus.Kind;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
@@ -132,8 +133,8 @@ class HistoryGateTest {
 
     @Test
     void addedNodesWithALongerListCannotElectEachOther() {
-        Node first = rig.start("a1", MAJORITY, voters("a", 1));
-        rig.start(MAJORITY, "a2", "a3");
+        Node first = rig.start("a1", ALL, voters("a", 1));
+        rig.start(ALL, "a2", "a3");
         assertThat(rig.passes("a2", "a1")).isFalse();
 
         first.changeMembers(4, voters("a", 1, 2, 3));
@@ -284,7 +285,7 @@ class HistoryGateTest {
     }
 
     @Test
-    void aVoterThatOutweighsTheOthersFoundsAloneAndIsRefusedOnceWiped() {
+    void aVoterThatOutweighsTheOthersFoundsAloneAndStopsOnceWiped() {
         rig.settings = new GroupSettings("quorum = weighted:1=3,2=1,3=1");
         rig.start(MAJORITY, "a2", "a3");
         assertThat(rig.node("a2").id()).isEmpty();
@@ -293,8 +294,23 @@ class HistoryGateTest {
 
         rig.stop("a1");
         rig.wipe("a1");
-        assertThat(rig.start("a1", MAJORITY, voters("a", 1, 2, 3)).id()).isPresent();
-        rig.pass(SETTLE);
-        assertThat(rig.passes("a1", "a2")).isFalse();
+        rig.start(MAJORITY, "a1");
+        assertThat(rig.node("a1").failure).isInstanceOf(ConsensusError.Amnesia.class);
+        assertThat(rig.node("a1").gate.holdsEngine()).isTrue();
+    }
+
+    @Test
+    void aVoterThatOutweighsTheOthersWaitsForThemByDefault() {
+        rig.settings = new GroupSettings("quorum = weighted:1=3,2=1,3=1");
+        rig.start(ALL, "a1", "a2");
+        assertThat(rig.node("a1").gate.holdsEngine()).isTrue();
+        assertThat(rig.node("a1").logged)
+                .singleElement()
+                .satisfies(
+                        waits -> assertThat(waits.message()).contains("waits for the nodes [3]"));
+
+        rig.start(ALL, "a3");
+        assertThat(rig.node("a1").gate.holdsEngine()).isFalse();
+        assertThat(rig.passes("a1", "a3")).isTrue();
     }
 }

@@ -116,6 +116,13 @@ class NodeCodecsTest {
                 Combinators.combine(longs(), lineages(), foundings(), longs())
                         .as(NodeMessage.Granted::new),
                 Combinators.combine(longs(), texts()).as(NodeMessage.Refused::new),
+                Combinators.combine(
+                                Combinators.combine(groups(), lineages(), flags())
+                                        .as(NodeMessage.Added.Entry::new)
+                                        .list()
+                                        .ofMaxSize(3),
+                                flags())
+                        .as(NodeMessage.Added::new),
                 longs().map(NodeMessage.Absent::new),
                 longs().map(NodeMessage.Clock::new),
                 Combinators.combine(groups(), longs(), lineages(), changes)

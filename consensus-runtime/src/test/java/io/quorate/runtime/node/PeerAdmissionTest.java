@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
+import io.quorate.api.FoundingRule;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.peer.HandDelivered;
@@ -42,7 +43,14 @@ class PeerAdmissionTest {
                 false,
                 0,
                 new Founding("toy", Map.of(), FOUNDERS));
-        return new PeerAdmission(catalog.get(GROUP), catalog, peers);
+        PeerAdmission replica =
+                new PeerAdmission(
+                        catalog.get(GROUP),
+                        catalog,
+                        peers,
+                        new GroupBootstrap.Policy(FoundingRule.DEFAULT, () -> true));
+        replica.begin(false);
+        return replica;
     }
 
     private static boolean admits(PeerAdmission replica, int life) {

@@ -1,6 +1,5 @@
 package com.example.counter;
 
-import io.quorate.api.FoundingRule;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
@@ -29,7 +28,6 @@ public final class CounterMain {
         Counter counter = new Counter();
         try (Replica replica =
                 Replica.builder(self, members, folder, counter)
-                        .founding(FoundingRule.ALL)
                         .engine("paxos")
                         .transport("thrift", Map.of("insecure", "true")) // no TLS
                         .start()) {

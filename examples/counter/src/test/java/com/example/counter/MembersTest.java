@@ -2,7 +2,6 @@ package com.example.counter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.api.FoundingRule;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
@@ -69,7 +68,6 @@ class MembersTest {
         Counter counter = new Counter();
         Replica replica =
                 Replica.builder(self, members, folder.resolve("folder-" + ++folders), counter)
-                        .founding(FoundingRule.ALL)
                         .engine("paxos")
                         .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
                         .start();

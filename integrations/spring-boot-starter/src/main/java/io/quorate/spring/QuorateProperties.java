@@ -21,7 +21,7 @@ record QuorateProperties(
         @DefaultValue List<String> members,
         @DefaultValue List<String> learners,
         @Nullable String cluster,
-        @DefaultValue("majority") FoundingRule founding,
+        @DefaultValue("all") FoundingRule founding,
         @DefaultValue("5s") Duration digestInterval,
         @Nullable String engine,
         @Nullable String transport,

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.quorate.api.AdminPortProvider;
 import io.quorate.api.EngineProvider;
-import io.quorate.api.FoundingRule;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
@@ -71,13 +70,11 @@ record ReplicaSetup(QuorateProperties properties) {
         if (!storages().selectOnly(properties.storage(), "wal").name().equals("wal")) {
             throw PropertyChecks.invalid("storage", "a node with many groups has only 'wal'");
         }
-        if (properties.founding() != FoundingRule.MAJORITY) {
-            throw PropertyChecks.invalid(
-                    "founding", "a node with many groups has no such rule; remove it");
-        }
+
         List<Member> nodes = MemberProperties.parse(properties, transport);
         ReplicaNodeBuilder builder =
                 ReplicaNode.builder(self(nodes), nodes, directory())
+                        .founding(properties.founding())
                         .engine(firstEngine())
                         .transport(transport.name(), transports().settings(transport.name()))
                         .storageSettings(storages().settings("wal"))

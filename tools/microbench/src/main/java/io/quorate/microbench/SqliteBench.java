@@ -1,7 +1,6 @@
 package io.quorate.microbench;
 
 import io.quorate.api.Codec;
-import io.quorate.api.FoundingRule;
 import io.quorate.api.Member;
 import io.quorate.api.Replica;
 import io.quorate.api.SubmitLimits;
@@ -135,7 +134,6 @@ public class SqliteBench {
                                     users)
                             .engine(engine)
                             .transport("grpc", Map.of("insecure", "true"))
-                            .founding(FoundingRule.ALL)
                             .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE))
                             .start();
             opened.push(replica);

@@ -49,6 +49,8 @@ class GroupSimulationTest {
                 "feed events",
                 "places gone",
                 "moves",
+                "refused additions",
+                "refused removals",
                 "engine changes",
                 "repairs",
                 "bundles of several groups",
@@ -108,6 +110,17 @@ class GroupSimulationTest {
                         "node/PeerAdmission",
                         "if (!frame.lineage().equals(lineage))",
                         "if (frame.lineage().founders() != lineage.founders())"),
+                PlantedMistake.in("node/GroupNode", "a group that has moved away is added again")
+                        .was("requireUnremoved(group);")
+                        .is(""),
+                PlantedMistake.in("node/GroupNode", "a voter may delete its log")
+                        .was("members.voters().contains(node.self())")
+                        .is("false"),
+                PlantedMistake.in(
+                                "node/GroupBootstrap",
+                                "a voter with an earlier life counts as empty")
+                        .was("if (!theirs.hasMet()) {")
+                        .is("if (true) {"),
                 new PlantedMistake(
                                 "a node forgets the lives that are over",
                                 "node/CatalogContents",
@@ -172,6 +185,11 @@ class GroupSimulationTest {
     @MethodSource("mistakes")
     void aPlantedMistakeIsFound(PlantedMistake mistake) throws Exception {
         SEARCH.find(mistake, GroupWorlds.class);
+    }
+
+    @Test
+    void aMajorityAsTheDefaultIsFound() throws Exception {
+        SEARCH.inTheApi().find(MistakeSearch.MAJORITY_AS_DEFAULT, GroupWorlds.class);
     }
 
     static Stream<PlantedMistake> mistakesOfAReplacement() {

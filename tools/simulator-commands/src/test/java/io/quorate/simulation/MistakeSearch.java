@@ -29,9 +29,24 @@ record MistakeSearch(Class<?> test, Path sources, int worlds, List<String> reloa
     /** Protobuf's messages use no class with a mistake. */
     private static final String GENERATED = ".v1.";
 
+    /** For a search {@link #inTheApi}. */
+    static final PlantedMistake MAJORITY_AS_DEFAULT =
+            PlantedMistake.in("FoundingRule", "a majority bootstraps a group by default")
+                    .was("DEFAULT = ALL;")
+                    .is("DEFAULT = MAJORITY;");
+
     /** A search for mistakes in the host and the engines. */
     MistakeSearch(Class<?> test, Path sources, int worlds) {
         this(test, sources, worlds, HOST_AND_USERS);
+    }
+
+    /** This search, for mistakes in the package that all others use. */
+    MistakeSearch inTheApi() {
+        return new MistakeSearch(
+                test,
+                Path.of("../../consensus-api/src/main/java/io/quorate/api"),
+                worlds,
+                List.of("io.quorate."));
     }
 
     /**

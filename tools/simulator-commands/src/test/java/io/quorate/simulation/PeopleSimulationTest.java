@@ -94,6 +94,23 @@ class PeopleSimulationTest {
                                 .is("case ALL -> isMajority;"),
                         Act.WIPE_SEVERAL),
                 among(
+                        in("history/Bootstrap", "empty nodes listen for no callers")
+                                .was("(isRequested || !isListening(now))")
+                                .is("true"),
+                        Act.WIPE_SEVERAL),
+                among(
+                        in("history/Bootstrap", "a lone voter overhears the group that calls it")
+                                .was("if (founded.isEmpty() && survey.oldReleases().isEmpty()) {")
+                                .is(
+                                        "if (decidesAlone || (founded.isEmpty() && survey.oldReleases().isEmpty())) {"),
+                        Act.ADD,
+                        Act.WIPE),
+                among(
+                        in("host/CoreLoop", "a lone voter elects itself at once")
+                                .was("mayBeHeld = EngineHold.isOn(context.transport());")
+                                .is("mayBeHeld = false;"),
+                        Act.WIPE),
+                among(
                         in("history/Bootstrap", "founders begin with different backups")
                                 .was("&& fresh(hello).beginning() == store.beginning());")
                                 .is(");")
@@ -156,16 +173,26 @@ class PeopleSimulationTest {
     @ParameterizedTest
     @MethodSource("mistakes")
     void aPlantedMistakeIsFound(PlantedMistake mistake, List<Act> acts) throws Exception {
+        find(SEARCH, mistake, acts);
+    }
+
+    @Test
+    void aMajorityAsTheDefaultIsFound() throws Exception {
+        find(SEARCH.inTheApi(), MistakeSearch.MAJORITY_AS_DEFAULT, List.of(Act.WIPE_SEVERAL));
+    }
+
+    private static void find(MistakeSearch search, PlantedMistake mistake, List<Act> acts)
+            throws Exception {
         long known = KnownSeeds.of(PeopleSimulationTest.class).seedOf(mistake.name());
         assertKeptWithoutTheMistake(known, acts);
         Method world =
-                SEARCH.plant(mistake)
+                search.plant(mistake)
                         .loadClass(PeopleWorlds.class.getName())
                         .getMethod("brokenRule", long.class, List.class);
         List<String> names = acts.stream().map(Act::name).toList();
 
         KnownSeeds.Finding found =
-                SEARCH.find(mistake, seed -> (Optional<?>) world.invoke(null, seed, names));
+                search.find(mistake, seed -> (Optional<?>) world.invoke(null, seed, names));
 
         if (found.seed() != known) {
             assertKeptWithoutTheMistake(found.seed(), acts);

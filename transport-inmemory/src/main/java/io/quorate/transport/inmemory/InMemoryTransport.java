@@ -13,6 +13,7 @@ import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportLimits;
 import io.quorate.api.support.TransferBudget;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -169,6 +170,11 @@ final class InMemoryTransport implements Transport {
     @Override
     public TransferBudget transfers() {
         return TransferBudget.of(0, limits.queueBytesMax());
+    }
+
+    @Override
+    public Duration reconnectMax() {
+        return Duration.ZERO;
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.quorate.api.TransportContext;
 import io.quorate.api.support.HostLookups;
 import io.quorate.api.support.OpenParts;
 import io.quorate.api.support.TransferBudget;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -195,6 +196,11 @@ public final class NetTransport implements Transport {
     @Override
     public TransferBudget transfers() {
         return transfers;
+    }
+
+    @Override
+    public Duration reconnectMax() {
+        return Duration.ofNanos(local.settings().reconnectMaxNanos());
     }
 
     @Override

@@ -38,6 +38,8 @@ public final class NodeParsers {
                         new NodeMessage.Change(1, 2, LINEAGE, new MembershipChange(3, MEMBERS)),
                         new NodeMessage.Stale(2, 3, 4),
                         new NodeMessage.Absent(2),
+                        new NodeMessage.Added(
+                                List.of(new NodeMessage.Added.Entry(7, LINEAGE, true)), true),
                         new NodeMessage.Clock(1_800_000_000_000L),
                         new NodeMessage.Restoring(List.of(1, 2))));
     }

@@ -30,7 +30,7 @@ final class BlindSpots {
         List<NodeId> voters = engine.status().membership().voters();
         Set<NodeId> alone = Set.of(process.id());
         QuorumRule rule = QuorumRule.orMajority(engine.quorum(), voters);
-        if (!rule.canElect(alone) || !rule.canDecide(alone)) {
+        if (process.waitsAlone() || !rule.canElect(alone) || !rule.canDecide(alone)) {
             return false;
         }
         if (process.node().isIntact()) {

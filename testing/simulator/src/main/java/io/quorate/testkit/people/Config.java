@@ -1,7 +1,6 @@
 package io.quorate.testkit.people;
 
 import io.quorate.api.EngineLimits;
-import io.quorate.api.FoundingRule;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
@@ -23,7 +22,7 @@ import java.util.stream.Collectors;
  */
 record Config(
         List<Member> members,
-        FoundingRule rule,
+        FoundingCheck.Rule rule,
         Map<String, String> settings,
         EngineLimits limits,
         boolean isEdited) {
@@ -60,7 +59,8 @@ record Config(
     private static final String QUORUM = "quorum";
 
     /** The right config for a node, which is a learner unless it is among the members. */
-    static Config right(Software software, FoundingRule rule, NodeId self, List<Member> members) {
+    static Config right(
+            Software software, FoundingCheck.Rule rule, NodeId self, List<Member> members) {
         return new Config(
                 including(self, members),
                 rule,

@@ -45,6 +45,8 @@ final class NodeReplica {
     private final OpenParts open = new OpenParts();
     private @Nullable Parts parts;
     private boolean hasHistory;
+    private boolean decidesAlone;
+    private boolean wasEmpty;
     private boolean isClosed;
     private boolean wasAdmitted;
     private boolean isInNextGeneration;
@@ -59,7 +61,9 @@ final class NodeReplica {
         this.config = node.config();
         this.boot = boot;
         this.tally = new Tally(folder, this::fail);
-        this.founding = new FoundingCheck(node.id(), config);
+        this.founding =
+                new FoundingCheck(
+                        node.id(), config, world.fleet()::now, process.transport().reconnectMax());
     }
 
     NodeId id() {
@@ -150,18 +154,16 @@ final class NodeReplica {
                         Software.CLUSTER,
                         config.members(),
                         software.groupSettings(config),
-                        config.rule(),
+                        config.rule().given(),
                         problem -> node.log(problem.description()));
         HistoryStore store =
                 HistoryStore.ofGroup(
                         id(), storage, stored.enginesByLog().keySet(), software.isServer());
         opening.check(storage, store);
-        boolean wasEmpty = store.isEmpty();
+        wasEmpty = store.isEmpty();
         HistoryGate gate =
                 open.add(HistoryGate.open(setup, store, process.transport(), process.newLanes()));
-        if (wasEmpty && !store.isEmpty()) {
-            folder.beginOwnLineage();
-        }
+        decidesAlone = gate.holdsEngine();
         Group group = open.add(software.group(this, process, gate, storage));
         group.engine().addListener(this::onEvent);
         group.start();
@@ -178,7 +180,34 @@ final class NodeReplica {
         isClosed = true;
     }
 
+    /** Whether the replica is empty, and will begin a lineage of its own if it founds a history. */
+    boolean waitsAlone() {
+        return decidesAlone && wasEmpty && !hasHistory;
+    }
+
+    /** Checks the history once the replica has one. Returns whether it has just got it. */
+    private boolean noteHistory() {
+        if (hasHistory || parts == null || gate().status().id().isEmpty()) {
+            return false;
+        }
+        if (waitsAlone()) {
+            folder.beginOwnLineage();
+            admitTo(lineage());
+        }
+        hasHistory = true;
+        process.rejoin().onHistory();
+        node.log("has the history " + gate().status().id().orElseThrow());
+        founding.onHistory(decidesAlone).ifPresent(this::fail);
+        return true;
+    }
+
     private void onEvent(EngineEvent event) {
+        if (decidesAlone
+                && !noteHistory()
+                && !hasHistory
+                && event.kind() == EngineEvent.Kind.LEADER_CHANGED) {
+            fail("elects itself before it has a history");
+        }
         if (event.kind() == EngineEvent.Kind.FAILED && parts != null) {
             world.fleet()
                     .after(
@@ -237,11 +266,7 @@ final class NodeReplica {
             }
         } else if (gate().status().id().isEmpty()) {
             hellosWithoutHistory.add(envelope.payload());
-        } else if (!hasHistory) {
-            hasHistory = true;
-            process.rejoin().onHistory();
-            node.log("has the history " + gate().status().id().orElseThrow());
-            founding.onHistory().ifPresent(this::fail);
+        } else if (noteHistory()) {
             world.blindSpots().onHistory(this, envelope.payload());
         }
     }
@@ -275,7 +300,10 @@ final class NodeReplica {
             return false;
         }
         if (isHello) {
-            founding.onHello(sender.id(), isEmpty);
+            if (decidesAlone) {
+                noteHistory();
+            }
+            founding.onHello(sender.id(), isEmpty, isPaused());
             if (!isEmpty) {
                 world.blindSpots().onHello(sender, this, envelope.payload());
             }

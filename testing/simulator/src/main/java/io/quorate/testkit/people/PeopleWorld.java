@@ -28,6 +28,13 @@ final class PeopleWorld {
 
     private static final List<Integer> FOUNDERS = List.of(1, 2, 3, 3, 3, 3, 4, 5);
 
+    private static final List<FoundingCheck.Rule> RULES =
+            List.of(
+                    FoundingCheck.Rule.UNNAMED,
+                    FoundingCheck.Rule.UNNAMED,
+                    FoundingCheck.Rule.named(FoundingRule.MAJORITY),
+                    FoundingCheck.Rule.named(FoundingRule.MANUAL));
+
     /** The operator destroys data on purpose, and the state machines keep nothing anyway. */
     private static final Set<Fault> LEFT_OUT =
             Set.of(Fault.BIT_ROT, Fault.AMNESIA, Fault.STATE_LOSS);
@@ -60,7 +67,7 @@ final class PeopleWorld {
         this.saboteur = new Saboteur(this);
         this.ids = random.split("ids");
         for (String name : List.of("production", "staging")) {
-            FoundingRule rule = Lists.any(List.of(FoundingRule.values()), random);
+            FoundingCheck.Rule rule = Lists.any(RULES, random);
             Site site = new Site(this, name, Lists.voters(founders), rule);
             sites.add(site);
             for (int i = 0; i < perSite; i++) {

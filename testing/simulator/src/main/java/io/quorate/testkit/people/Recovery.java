@@ -57,7 +57,8 @@ record Recovery(PeopleWorld world, Site site) {
             node.start();
         }
         await("its nodes start", () -> site.running().size() == site.founders().size());
-        if (site.rule() == FoundingRule.MANUAL) {
+        // A lone voter that a group has called does not begin by itself.
+        if (site.rule() == FoundingRule.MANUAL || site.founders().size() == 1) {
             site.running().forEach(NodeReplica::requestFounding);
         }
         await("it is founded again", () -> site.survivor().isPresent());

@@ -16,10 +16,10 @@ final class Site {
     private final PeopleWorld world;
     private final String name;
     private final List<Member> founders;
-    private final FoundingRule rule;
+    private final FoundingCheck.Rule rule;
     private final List<Node> nodes = new ArrayList<>();
 
-    Site(PeopleWorld world, String name, List<Member> founders, FoundingRule rule) {
+    Site(PeopleWorld world, String name, List<Member> founders, FoundingCheck.Rule rule) {
         this.world = world;
         this.name = name;
         this.founders = founders;
@@ -38,7 +38,7 @@ final class Site {
     }
 
     FoundingRule rule() {
-        return rule;
+        return rule.given();
     }
 
     List<Node> nodes() {

@@ -7,6 +7,8 @@ import io.quorate.api.Member;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
+import io.quorate.runtime.history.HistoryGate;
+import io.quorate.runtime.host.EngineHold;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param onDelivery receives the boot token of each envelope's sender
  */
-record Tap(Transport gate, Consumer<UUID> onDelivery) implements Transport {
+record Tap(HistoryGate gate, Consumer<UUID> onDelivery) implements Transport, EngineHold {
 
     /** Small, so that a snapshot has several chunks. */
     private static final int PAYLOAD_BYTES_MAX = 8 << 10;
@@ -64,6 +66,11 @@ record Tap(Transport gate, Consumer<UUID> onDelivery) implements Transport {
     @Override
     public boolean send(Channel channel, Envelope envelope) {
         return gate.send(channel, envelope);
+    }
+
+    @Override
+    public boolean holdsEngine() {
+        return gate.holdsEngine();
     }
 
     @Override

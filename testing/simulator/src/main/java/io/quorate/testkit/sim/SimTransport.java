@@ -8,6 +8,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -18,6 +19,9 @@ import java.util.function.Predicate;
 final class SimTransport implements Transport {
 
     private static final int PAYLOAD_BYTES_MAX = 8 << 20;
+
+    /** Connections take no time here. This leaves room for a slow message. */
+    private static final Duration RECONNECT_MAX = Duration.ofMillis(300);
 
     private final ComputerProcess process;
     private final SimNetwork network;
@@ -97,6 +101,11 @@ final class SimTransport implements Transport {
     @Override
     public int payloadBytesMax() {
         return PAYLOAD_BYTES_MAX;
+    }
+
+    @Override
+    public Duration reconnectMax() {
+        return RECONNECT_MAX;
     }
 
     @Override

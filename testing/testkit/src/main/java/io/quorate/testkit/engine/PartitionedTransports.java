@@ -11,6 +11,7 @@ import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportProvider;
 import io.quorate.api.support.TransferBudget;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -107,6 +108,11 @@ final class PartitionedTransports implements TransportProvider {
         @Override
         public TransferBudget transfers() {
             return transport.transfers();
+        }
+
+        @Override
+        public Duration reconnectMax() {
+            return transport.reconnectMax();
         }
 
         @Override

@@ -67,6 +67,8 @@ final class LocalReplica implements EngineNode {
         closer.register(replica.engine()::close);
         this.typed = machine instanceof EchoMachine echo ? replica.typed(echo) : null;
         this.readMode = parts.variant().readMode();
+        // The folders of a run are new, so it need not wait for the calls of an earlier group.
+        replica.found();
         long syncNanos = config.syncNanos();
         if (syncNanos > 0) {
             replica.timeSyncs(taken -> Threads.parkUntil(System.nanoTime() + syncNanos - taken));

@@ -10,6 +10,7 @@ import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportProvider;
 import io.quorate.api.support.TransferBudget;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -93,6 +94,11 @@ public final class RoutedTransport implements Transport {
     @Override
     public TransferBudget transfers() {
         return real.transfers();
+    }
+
+    @Override
+    public Duration reconnectMax() {
+        return real.reconnectMax();
     }
 
     @Override

@@ -23,6 +23,9 @@ final class GroupPlan {
     /** The founders that have added the group. */
     final Set<NodeId> added = new TreeSet<>();
 
+    /** Whether the application has said that the group is new. */
+    boolean mayBeginEarly;
+
     /** The voters, apart from a move under way. */
     List<Member> members;
 

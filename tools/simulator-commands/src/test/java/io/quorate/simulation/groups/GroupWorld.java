@@ -57,6 +57,11 @@ final class GroupWorld implements SimServer {
         return hasLeases;
     }
 
+    /** Whether some processes behave like those of 0.5.0, which answer no rollcall. */
+    boolean mixesReleases() {
+        return mixesReleases;
+    }
+
     /** Draws whether a node's next process behaves like one of 0.5.0. */
     boolean bootsOldRelease(NodeId node) {
         boolean isOld = mixesReleases && random.chance(0.4);

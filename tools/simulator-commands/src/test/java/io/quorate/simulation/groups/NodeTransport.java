@@ -10,6 +10,7 @@ import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.support.PromptListener;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,15 +21,16 @@ import java.util.function.Predicate;
 
 /**
  * The process's transport, which it may share with the simulation's own engine, with a list of
- * peers of its own. It checks that bundles and clock readings go only to peers that have announced
- * them.
+ * peers of its own. It checks that bundles, clock readings and rollcalls go only to peers that have
+ * announced them.
  *
  * <p>It can make its node behave like one of 0.5.0. That announces no version, ignores those of its
- * peers, and so skips no ticks. It loses bundles and clock readings.
+ * peers, and so skips no ticks. It loses those messages.
  */
 final class NodeTransport implements Transport {
     private static final int HEARTBEAT = 0;
     private static final int CLOCK = 10;
+    private static final int ADDED = 11;
 
     private final NodeProcess process;
     private final Transport shared;
@@ -105,7 +107,8 @@ final class NodeTransport implements Transport {
 
     private static boolean needsAnnouncement(Envelope envelope) {
         return envelope.group() == ReservedGroups.HOSTED_BUNDLES
-                || (envelope.group() == ReservedGroups.HOSTED_NODES && envelope.kind() == CLOCK);
+                || (envelope.group() == ReservedGroups.HOSTED_NODES
+                        && (envelope.kind() == CLOCK || envelope.kind() == ADDED));
     }
 
     private Envelope asOfItsRelease(Envelope envelope) {
@@ -131,7 +134,7 @@ final class NodeTransport implements Transport {
         if (needsAnnouncement(envelope) && announced.getOrDefault(envelope.to(), 0) == 0) {
             process.violations()
                     .accept(
-                            "node %s sends node %s a bundle or a clock reading, which it has not announced"
+                            "node %s sends node %s a kind of message that it has not announced"
                                     .formatted(envelope.from(), envelope.to()));
         }
         if (Set.copyOf(engineGroups(envelope)).size() > 1) {
@@ -163,6 +166,11 @@ final class NodeTransport implements Transport {
     @Override
     public int payloadBytesMax() {
         return shared.payloadBytesMax();
+    }
+
+    @Override
+    public Duration reconnectMax() {
+        return shared.reconnectMax();
     }
 
     @Override

@@ -110,9 +110,10 @@ final class ReplacementApplication implements SimServer.Instance {
             if (founders.stream().anyMatch(founder -> founder.id().equals(host.id()))) {
                 Ledger.State state = world.ledger(group).newState(() -> false);
                 String engine = GroupWorld.ENGINES.get(group % 2);
-                open.put(
-                        group,
-                        new Open(started.add(group, founders, engine, Map.of(), state), state));
+                ReplicaRuntime.Group added = started.add(group, founders, engine, Map.of(), state);
+                // The groups are new, and the node that is lost may never add them.
+                ((ReplicaRuntime.Founder) added.transport()).found();
+                open.put(group, new Open(added, state));
             }
         }
     }

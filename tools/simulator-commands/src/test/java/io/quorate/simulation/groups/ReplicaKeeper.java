@@ -1,5 +1,6 @@
 package io.quorate.simulation.groups;
 
+import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.MembershipChange;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /** Adds, opens, joins and removes one group on a running node, as its {@link GroupPlan} says. */
 final class ReplicaKeeper {
     private static final double CLOSE_CHANCE = 0.003;
+    private static final double MISTAKE_CHANCE = 0.005;
+    private static final double REQUEST_CHANCE = 0.003;
+    private static final long REMOVAL_NANOS = 500_000_000;
     private static final long CLOSED_MILLIS = 600;
     private static final long REPAIR_MILLIS_MAX = 25_000;
 
@@ -59,7 +63,12 @@ final class ReplicaKeeper {
         if (own != null && (!own.equals(plan) || !plan.belongsOn(host.id()))) {
             close();
             host.log("removes group " + plan.number);
-            node.remove(plan.number);
+            if (own.equals(plan)) {
+                node.remove(plan.number);
+                addAgainByMistake(plan);
+            } else {
+                node.destroy(plan.number);
+            }
             stored.remove(plan.number);
             if (host.id().equals(plan.unrepaired)) {
                 plan.unrepaired = null;
@@ -69,6 +78,8 @@ final class ReplicaKeeper {
         }
         if (client != null) {
             client.act();
+            checkBeginning(plan, client.group());
+            removeVoterByMistake(plan);
             noteGeneration(plan, client.group());
             move(plan, client.group());
             evictUnrepaired(plan, client.group());
@@ -87,6 +98,55 @@ final class ReplicaKeeper {
                 && !awaited.isDone()
                 && host.worldMillis() > repairDueMillis) {
             plan.unrepaired = host.id();
+        }
+    }
+
+    /** The application adds its groups at each start, whether or not they have moved away. */
+    private void addAgainByMistake(GroupPlan plan) {
+        try {
+            node.add(plan.number, plan.founders, plan.engine, Map.of(), world.newMachine());
+        } catch (ConsensusException e) {
+            if (!(e.error() instanceof ConsensusError.Invalid)) {
+                throw e;
+            }
+            world.count("refused additions");
+            return;
+        }
+        host.fail("node %s adds group %d, which has moved away".formatted(host.id(), plan.number));
+    }
+
+    /** Group 0 never changes its members. */
+    private void removeVoterByMistake(GroupPlan plan) {
+        if (plan.number != 0 || host.haveFaultsStopped() || !random.chance(MISTAKE_CHANCE)) {
+            return;
+        }
+        CompletableFuture<Void> removal = node.requestRemoval(plan.number);
+        CompletableFuture<Void> unused =
+                removal.thenRun(
+                        () -> host.fail("node " + host.id() + " may delete the log of a voter"));
+        host.after(
+                REMOVAL_NANOS,
+                () -> {
+                    if (!removal.cancel(false)) {
+                        world.count("refused removals");
+                    }
+                });
+    }
+
+    /** A group waits for all its founders, until the application says that it is new. */
+    private void checkBeginning(GroupPlan plan, ReplicaRuntime.Group group) {
+        List<NodeId> missing =
+                plan.founders.stream()
+                        .map(Member::id)
+                        .filter(id -> !plan.added.contains(id))
+                        .toList();
+        if (leads() && !missing.isEmpty() && !plan.mayBeginEarly && !world.mixesReleases()) {
+            host.fail("group %d begins without the nodes %s".formatted(plan.number, missing));
+        }
+        boolean isFounderLost = plan.founders.stream().map(Member::id).anyMatch(host::isLost);
+        if (isFounderLost || (!missing.isEmpty() && random.chance(REQUEST_CHANCE))) {
+            plan.mayBeginEarly = true;
+            ((ReplicaRuntime.Founder) group.transport()).found();
         }
     }
 
@@ -132,6 +192,14 @@ final class ReplicaKeeper {
             awaited = node.requestJoin(plan.number, plan.members);
             return;
         }
+        if (!isStored) {
+            // The number may be that of a life which ended in an earlier run of the node.
+            node.destroy(plan.number);
+        }
+        // The peers may hear of the replica although this call fails.
+        if (plan.founders.stream().anyMatch(founder -> founder.id().equals(host.id()))) {
+            plan.added.add(host.id());
+        }
         Ledger.State state =
                 plan.ledger.newState(() -> host.isReplaced() && !node.isKnownToAllPeers());
         host.log((isStored ? "opens" : "adds") + " group " + plan.number);
@@ -148,9 +216,6 @@ final class ReplicaKeeper {
                             .orElseThrow(() -> e);
             repairDueMillis = host.worldMillis() + REPAIR_MILLIS_MAX;
             world.count("repairs");
-        }
-        if (plan.founders.stream().anyMatch(founder -> founder.id().equals(host.id()))) {
-            plan.added.add(host.id());
         }
     }
 
