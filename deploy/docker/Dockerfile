@@ -11,7 +11,8 @@ RUN mv /unpacked/quorate-* /opt/quorate && \
 FROM debian:trixie-slim
 RUN groupadd --gid 10001 quorate && \
     useradd --uid 10001 --gid 10001 --home-dir /var/lib/quorate --no-create-home quorate && \
-    install -d -o quorate -g quorate /var/lib/quorate && mkdir -p /etc/quorate && \
+    install -d -o quorate -g quorate /var/lib/quorate /var/lib/quorate-founded && \
+    mkdir -p /etc/quorate && \
     ln -s /opt/quorate/bin/quorate /usr/local/bin/
 COPY --from=unpacked /opt/quorate /opt/quorate
 ENV PATH=$PATH:/opt/quorate/runtime/bin

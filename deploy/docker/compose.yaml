@@ -21,7 +21,7 @@ services:
   quorate-1:
     <<: *node
     command: ["serve", "--config", "/etc/quorate/quorate.toml", "--node", "1"]
-    volumes: ["data-1:/var/lib/quorate"]
+    volumes: ["data-1:/var/lib/quorate", "founded:/var/lib/quorate-founded"]
     ports:
       - "127.0.0.1:50051:50051"
       - "127.0.0.1:9400:9400"
@@ -30,7 +30,7 @@ services:
   quorate-2:
     <<: *node
     command: ["serve", "--config", "/etc/quorate/quorate.toml", "--node", "2"]
-    volumes: ["data-2:/var/lib/quorate"]
+    volumes: ["data-2:/var/lib/quorate", "founded:/var/lib/quorate-founded"]
     ports:
       - "127.0.0.1:50052:50051"
       - "127.0.0.1:9401:9400"
@@ -39,7 +39,7 @@ services:
   quorate-3:
     <<: *node
     command: ["serve", "--config", "/etc/quorate/quorate.toml", "--node", "3"]
-    volumes: ["data-3:/var/lib/quorate"]
+    volumes: ["data-3:/var/lib/quorate", "founded:/var/lib/quorate-founded"]
     ports:
       - "127.0.0.1:50053:50051"
       - "127.0.0.1:9402:9400"
@@ -50,13 +50,15 @@ volumes:
   data-1:
   data-2:
   data-3:
+  # Records that the cluster has begun, so that nodes without their volumes do not begin it again.
+  founded:
 
 configs:
   quorate:
     content: |
       [cluster]
       name = "compose"
-      founding = "all"
+      founded_file = "/var/lib/quorate-founded/marker"
 
       [[cluster.members]]
       id = 1

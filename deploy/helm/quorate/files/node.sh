@@ -49,6 +49,7 @@ shift
 case $action in
 serve)
     rm -rf "$volume/scratch"
+    # The config turns the marker off, since a node that cannot write it would wait for a request.
     if is_founded; then
         set -- --set cluster.founded_file=/etc/quorate/founded
     fi

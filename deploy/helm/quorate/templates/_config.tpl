@@ -35,6 +35,7 @@
 {{- $own := dict
       "cluster.name" (include "quorate.cluster" .)
       "cluster.founding" "all"
+      "cluster.founded_file" ""
       "server.data_dir" "/var/lib/quorate"
       "server.bind" "0.0.0.0"
       (print $peers ".bind") "0.0.0.0" -}}

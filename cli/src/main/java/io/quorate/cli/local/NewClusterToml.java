@@ -41,10 +41,9 @@ final class NewClusterToml {
         line("[cluster]");
         line("# Keeps clusters apart: nodes and data of a cluster with another name are refused.");
         key("name", cluster.name());
+
         line(
-                "# The cluster bootstraps when all its nodes are up, or after 'quorate cluster found'.");
-        key("founding", "all");
-        line("# Written when it has begun, so that it never begins again by itself without data.");
+                "# Written when the cluster has begun, so that it never begins again by itself without data.");
         key("founded_file", "founded");
         members.forEach(member -> member(member, cluster.zones()));
         line("");

@@ -134,6 +134,9 @@ public final class ConfigReader {
                 sources.values.putIfAbsent(
                         ConfigSchema.DATA_DIR,
                         new ConfigValue(text(ConfigSchema.DATA_DIR), "default", true));
+                sources.values.putIfAbsent(
+                        ConfigSchema.FOUNDED_FILE,
+                        new ConfigValue(sources.fileName + ".founded", "default", true));
             }
             sources.values.forEach(this::take);
             warnings.addAll(sources.warnings);

@@ -146,14 +146,14 @@ final class ConfigSchema {
                         "The name of the cluster; nodes refuse those of other clusters."),
                 Setting.choice(
                         FOUNDING,
-                        "When nodes without data bootstrap a new cluster: once a majority of the voters is up, once all are, or only after 'quorate cluster found'. Prefer all: with majority, a wiped node and one that never ran can cause a split brain while the third is down.",
-                        "majority",
+                        "When nodes without data bootstrap a new cluster: once all voters are up, once a majority is, or only after 'quorate cluster found'. With majority, empty nodes bootstrap a second cluster while those with the data are down.",
                         "all",
+                        "majority",
                         "manual"),
                 Setting.path(
                         FOUNDED_FILE,
                         "",
-                        "A file outside server.data_dir, which a node writes once the cluster is bootstrapped. While it exists, nodes whose data is gone bootstrap again only after 'quorate cluster found'."),
+                        "A file outside server.data_dir, which a node writes once the cluster is bootstrapped. While it exists, or cannot be written, nodes without data bootstrap only after 'quorate cluster found'. Unless it is set, it is the config file's name with '.founded' added; an empty text turns it off."),
                 Setting.bool(
                         SERVE_ALONE,
                         false,

@@ -55,7 +55,7 @@ final class ConfigSources {
     Numbers numbers = Numbers.OWN;
 
     /** The name of the file that was read; null without a file. */
-    private @Nullable String fileName;
+    @Nullable String fileName;
 
     private final ConfigSchema schema;
     private final String protocol;

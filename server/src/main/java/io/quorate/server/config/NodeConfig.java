@@ -182,7 +182,8 @@ public record NodeConfig(
     /** When this node begins a new cluster, if it has no data. */
     public FoundingRule founding() {
         return FoundingRule.valueOf(
-                values.getOrDefault(ConfigSchema.FOUNDING, "majority").toUpperCase(Locale.ROOT));
+                values.getOrDefault(ConfigSchema.FOUNDING, FoundingRule.DEFAULT.name())
+                        .toUpperCase(Locale.ROOT));
     }
 
     /** The file that says that the cluster was founded; empty if the config names none. */

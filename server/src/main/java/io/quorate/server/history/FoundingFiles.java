@@ -1,15 +1,12 @@
 package io.quorate.server.history;
 
-import io.quorate.api.ConsensusError;
 import io.quorate.api.FoundingRule;
-import io.quorate.api.Membership;
 import io.quorate.api.Providers;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -32,15 +29,11 @@ public record FoundingFiles(NodeConfig config) {
         return requestFile();
     }
 
-    private boolean isRequested() {
-        return Files.exists(requestFile());
-    }
-
     /**
      * Whether there is a request. It is deleted, so that it counts for this run of the node only.
      */
     boolean takeRequest() throws IOException {
-        boolean isRequested = isRequested();
+        boolean isRequested = Files.exists(requestFile());
         if (isRequested) {
             DurableFiles.delete(requestFile());
         }
@@ -61,37 +54,36 @@ public record FoundingFiles(NodeConfig config) {
     }
 
     /**
-     * The rule for this start.
+     * The rule for this start. A node that cannot write the marker cannot tell a new cluster from
+     * one that has lost all data, and so waits for a request too.
      *
      * @param isEmpty whether the node's storage is new, and was not restored
-     * @throws io.quorate.api.ConsensusException if the node is the only voter and may not found,
-     *     since its engine would decide at once
      */
     public FoundingRule rule(boolean isEmpty) {
-        boolean hasLostAll = isEmpty && keepsData() && marker().isPresent();
-        FoundingRule rule = hasLostAll ? FoundingRule.MANUAL : config.founding();
-        boolean isSoleVoter =
-                Membership.initial(config.members()).voters().equals(List.of(config.self()));
-        if (isEmpty && isSoleVoter && rule == FoundingRule.MANUAL && !isRequested()) {
-            throw new ConsensusError.Invalid(
-                            "node %s has no data in %s%s; %s"
-                                    .formatted(
-                                            config.self(),
-                                            config.dataDirectory(),
-                                            markerClause(),
-                                            remedy()))
-                    .asException();
-        }
-        return rule;
+        boolean mayHaveLostAll =
+                isEmpty && keepsData() && (marker().isPresent() || unwritableMarker().isPresent());
+        return mayHaveLostAll ? FoundingRule.MANUAL : config.founding();
+    }
+
+    private Optional<Path> unwritableMarker() {
+        return config.foundedFile()
+                .map(Path::toAbsolutePath)
+                .filter(file -> !Files.isWritable(Files.exists(file) ? file : file.getParent()));
     }
 
     private boolean keepsData() {
         return Providers.storages().named(config.storage()).survivesProcess();
     }
 
-    /** Says that the marker exists, as the end of a clause; empty if it does not. */
+    /** Says why the marker holds the node back, as the end of a clause; empty if it does not. */
     String markerClause() {
         return marker().map(", although %s says that the cluster was bootstrapped"::formatted)
+                .or(
+                        () ->
+                                unwritableMarker()
+                                        .map(
+                                                ", since it cannot write %s (cluster.founded_file), and so cannot tell whether the cluster is new"
+                                                        ::formatted))
                 .orElse("");
     }
 
@@ -105,7 +97,10 @@ public record FoundingFiles(NodeConfig config) {
     /** Writes the marker. Call it once the node has a history. */
     void markFounded() throws IOException {
         Optional<Path> marker = config.foundedFile();
-        if (marker.isPresent() && keepsData() && marker().isEmpty()) {
+        if (marker.isPresent()
+                && keepsData()
+                && marker().isEmpty()
+                && unwritableMarker().isEmpty()) {
             // Not an atomic write, since nodes on one machine would share its temporary file. The
             // next start mends what a crash has left.
             Files.writeString(marker.get(), config.cluster().name() + "\n");

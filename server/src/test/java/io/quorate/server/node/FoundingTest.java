@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,18 +31,18 @@ class FoundingTest {
 
     @TempDir private Path directory;
 
-    private TestNodes cluster(int count, String founding) throws IOException {
+    private TestNodes cluster(int count, String... sets) throws IOException {
         return TestNodes.configured(
                 directory,
                 count,
-                "consensus.engine=raft",
-                "consensus.storage=wal",
-                "cluster.founding=" + founding,
-                "cluster.founded_file=" + (founding.equals("all") ? marker() : ""));
+                Stream.concat(
+                                Stream.of("consensus.engine=raft", "consensus.storage=wal"),
+                                Stream.of(sets))
+                        .toArray(String[]::new));
     }
 
     private Path marker() {
-        return directory.resolve("founded");
+        return directory.resolve("replicated.toml.founded");
     }
 
     private static KvClient at(TestNodes nodes, int node, KvSecurity security) {
@@ -74,7 +75,7 @@ class FoundingTest {
 
     @Test
     void aClusterThatHasLostAllDataBeginsAgainOnlyOnOneRequest() throws IOException {
-        try (TestNodes nodes = cluster(3, "all")) {
+        try (TestNodes nodes = cluster(3)) {
             List.of(1, 2, 3).forEach(nodes::start);
             await(() -> nodes.leader() > 0 && Files.exists(marker()));
             String first = status(nodes, 1).getHistory();
@@ -93,22 +94,50 @@ class FoundingTest {
     }
 
     @Test
-    void aSoleVoterThatHasLostItsDataDoesNotStart() throws IOException {
-        try (TestNodes nodes = cluster(1, "all")) {
+    void aSoleVoterThatHasLostItsDataWaitsForARequest() throws IOException {
+        try (TestNodes nodes = cluster(1)) {
             nodes.start(1);
             await(() -> Files.exists(marker()));
             wipe(nodes, 1);
-            assertThatThrownBy(() -> nodes.start(1)).hasMessageContaining("quorate cluster found");
+            nodes.start(1);
+            assertThat(awaitConcern(nodes, 1, "founding").getRemedy())
+                    .contains("quorate cluster found");
+            assertThat(nodes.leader()).isZero();
 
             new FoundingFiles(nodes.config(1)).request();
-            nodes.start(1);
             await(() -> nodes.leader() == 1);
         }
     }
 
     @Test
+    void aNodeThatCannotWriteTheMarkerWaitsForARequest() throws IOException {
+        Path unwritable = directory.resolve("missing").resolve("founded");
+        try (TestNodes nodes = cluster(1, "cluster.founded_file=" + unwritable)) {
+            nodes.start(1);
+            assertThat(awaitConcern(nodes, 1, "founding").getProblem())
+                    .contains("cannot write " + unwritable);
+            assertThat(nodes.leader()).isZero();
+
+            new FoundingFiles(nodes.config(1)).request();
+            await(() -> nodes.leader() == 1);
+        }
+    }
+
+    @Test
+    void twoEmptyNodesWaitForTheThirdByDefault() throws IOException {
+        try (TestNodes nodes = cluster(3)) {
+            nodes.start(1);
+            nodes.start(2);
+
+            assertThat(awaitConcern(nodes, 1, "founding").getProblem())
+                    .contains("waits for the nodes [3]");
+            assertThat(nodes.leader()).isZero();
+        }
+    }
+
+    @Test
     void aNodeOfAnotherHistoryIsNamedAndGetsNoCallThrough() throws IOException {
-        try (TestNodes nodes = cluster(3, "majority")) {
+        try (TestNodes nodes = cluster(3, "cluster.founding=majority", "cluster.founded_file=")) {
             nodes.start(1);
             nodes.start(2);
             await(() -> nodes.leader() > 0);
