@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,30 @@ class RespNamespacesTest {
                 .list(ListNamespacesRequest.getDefaultInstance())
                 .getNamespaces(0)
                 .getEntry();
+    }
+
+    @Test
+    void loginBeforeTheFirstNamespaceDoesNotLandInDefault() throws IOException {
+        KvTls tls = start();
+        await(() -> takesWrites(tls));
+
+        for (Consumer<Jedis> login :
+                List.<Consumer<Jedis>>of(
+                        jedis -> jedis.auth("shop.alice", "secret"),
+                        jedis -> jedis.auth("shop.secret"))) {
+            try (Jedis early = connect(1, tls)) {
+                assertThatThrownBy(() -> login.accept(early)).hasMessageContaining("WRONGPASS");
+                assertThatThrownBy(() -> early.set("order", "paid")).hasMessageContaining("NOAUTH");
+            }
+        }
+    }
+
+    private boolean takesWrites(KvTls tls) {
+        try (Jedis jedis = connect(1, tls)) {
+            return jedis.del("absent") == 0;
+        } catch (JedisException notYet) {
+            return false;
+        }
     }
 
     @Test

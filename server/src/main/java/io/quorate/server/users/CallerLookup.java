@@ -1,7 +1,6 @@
 package io.quorate.server.users;
 
 import io.quorate.admin.access.Caller;
-import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.User;
 import io.quorate.admin.access.Users;
 import io.quorate.admin.wire.CertificateOwner;
@@ -30,8 +29,8 @@ public final class CallerLookup {
     private static final Rights STRANGER =
             Rights.ofRole("an unknown caller", KvRole.MONITOR).asTenant();
 
-    /** The token of a login that may have been meant for a namespace, while none is known. */
-    private static final String UNTIL_NAMESPACES = "anonymous:until-namespaces";
+    /** The token of a login as {@code default} that needed no password. */
+    private static final String ANONYMOUS = UserIndex.ANY_PASSWORD + AccessControl.DEFAULT_USER;
 
     private static final String UNKNOWN = "the token is not known here";
 
@@ -140,10 +139,7 @@ public final class CallerLookup {
      * halfway through creating their own user.
      */
     private boolean ignoresCredentials(Caller caller, Rights anonymous) {
-        if (caller.token().isEmpty()) {
-            return anonymous.has(KvRole.ADMIN);
-        }
-        return ignoresTokens() && !caller.token().get().equals(UNTIL_NAMESPACES);
+        return caller.token().isEmpty() ? anonymous.has(KvRole.ADMIN) : ignoresTokens();
     }
 
     /** The rights of the user whose credentials a caller shows, with or without the prefix. */
@@ -155,16 +151,11 @@ public final class CallerLookup {
     }
 
     private Optional<Rights> findExactly(Caller caller) {
-        if (caller.token().filter(this::standsForAnonymous).isPresent()) {
+        if (caller.token().filter(ANONYMOUS::equals).isPresent()) {
             return anonymous(stored.get());
         }
         Optional<Rights> own = inFile(caller).or(() -> inStore(caller));
         return cluster == null ? own : own.map(Rights::asTenant).or(() -> cluster.visitor(caller));
-    }
-
-    private boolean standsForAnonymous(String token) {
-        return token.equals(UserIndex.ANY_PASSWORD + AccessControl.DEFAULT_USER)
-                || (token.equals(UNTIL_NAMESPACES) && !prefixes.areInUse().getAsBoolean());
     }
 
     private Optional<Rights> inFile(Caller caller) {
@@ -223,24 +214,13 @@ public final class CallerLookup {
     }
 
     private Optional<String> withAnyPassword(String user, String password) {
-        boolean isDefault = user.equals(AccessControl.DEFAULT_USER);
-        if (!isDefault && !ignoresTokens()) {
+        if (!user.equals(AccessControl.DEFAULT_USER)) {
             return stored.get().withAnyPassword(user).map(rights -> UserIndex.ANY_PASSWORD + user);
         }
-        boolean hasToken = CredentialPrefixes.isOnToken(password);
-        boolean looksForeign =
-                prefixes.looksForeign(user)
-                        || (prefixes.looksForeign(password)
-                                && (hasToken || (isDefault && !TokenText.isToken(password))));
-        if (!admitsAnonymous()
-                || (looksForeign && (hasToken || prefixes.areInUse().getAsBoolean()))) {
-            return Optional.empty();
-        }
         // The password itself would stop working as a token once the first user is stored.
-        return Optional.of(
-                looksForeign
-                        ? UNTIL_NAMESPACES
-                        : UserIndex.ANY_PASSWORD + AccessControl.DEFAULT_USER);
+        return admitsAnonymous() && !prefixes.isForeignSecret(password)
+                ? Optional.of(ANONYMOUS)
+                : Optional.empty();
     }
 
     private String problem(Caller caller, Optional<String> namespace) {

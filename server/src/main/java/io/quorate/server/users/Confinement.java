@@ -9,8 +9,13 @@ import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.Operators;
 import io.quorate.kv.protocol.access.UserEditor;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Keeps an admin of {@code default} who is no operator from becoming one by a change of users. */
+/**
+ * Keeps a caller of {@code default} who has not proved to be an operator from becoming one by a
+ * change of users.
+ */
 final class Confinement {
 
     private Confinement() {}
@@ -60,6 +65,36 @@ final class Confinement {
             throw denied("give rights to callers without a login");
         }
         return next.table();
+    }
+
+    /**
+     * An operator may enter every namespace. So while one of them requires a login, those who get
+     * into {@code default} without a secret must not add an operator, or give one a new secret.
+     *
+     * @throws KvFailure if the change does, and its author has not proved to be an operator
+     */
+    static void protectNamespaces(
+            String user, UserTable before, UserTable after, CallerLookup callers) {
+        boolean isProved =
+                callers.isInFile(user)
+                        || new UserIndex(before)
+                                .user(user)
+                                .filter(own -> Operators.includes(own) && !own.getAnyPassword())
+                                .isPresent();
+        if (!isProved
+                && callers.prefixes().areRequired().getAsBoolean()
+                && !operatorsIn(before).equals(operatorsIn(after))) {
+            throw KvFailure.answer(
+                    KvErrorCode.PERMISSION_DENIED,
+                    "a namespace requires a login, and operators may enter it, so only an operator who has logged in may add or change one; if there is none, let that namespace's admin run 'quorate user require-login off' first, or name an admin in server.users",
+                    false);
+        }
+    }
+
+    private static Set<StoredUser> operatorsIn(UserTable table) {
+        return table.getUsersList().stream()
+                .filter(Operators::includes)
+                .collect(Collectors.toSet());
     }
 
     private static boolean isOpen(UserTable table) {

@@ -48,17 +48,23 @@ record CredentialPrefixes(
     }
 
     /** Whether a name or a password begins as those of another namespace do. */
-    boolean looksForeign(String text) {
+    private boolean looksForeign(String text) {
         Optional<String> prefix = NamespacePrefix.of(text);
         return prefix.isPresent() && !prefix.equals(own);
+    }
+
+    /**
+     * Whether a token, or a password that is sent alone, is of another namespace. That namespace
+     * need not exist yet. A token of {@code default} has a dot too, after the name of its user.
+     */
+    boolean isForeignSecret(String secret) {
+        return looksForeign(secret) && (isOnToken(secret) || !TokenText.isToken(secret));
     }
 
     /** Whether a caller's token or certificate is of another namespace, unless a user has it. */
     boolean isForeign(Caller caller, UserIndex users) {
         if (caller.token().isPresent()) {
-            String token = caller.token().get();
-            return looksForeign(token)
-                    && (isOnToken(token) || (areInUse.getAsBoolean() && !TokenText.isToken(token)));
+            return isForeignSecret(caller.token().get());
         }
         return caller.certificate().isPresent()
                 && areInUse.getAsBoolean()

@@ -86,6 +86,7 @@ final class UserUpdates {
                         after = Confinement.apply(before, after);
                     }
                     if (callers.namespace().isEmpty()) {
+                        Confinement.protectNamespaces(who.user(), before, after, callers);
                         lastOperator.get().requireKept(before, after);
                     }
                     return after;

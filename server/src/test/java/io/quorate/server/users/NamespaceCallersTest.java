@@ -165,16 +165,17 @@ class NamespaceCallersTest {
     }
 
     @Test
-    void nodeThatKnowsNoNamespaceYetAdmitsNoTenantForGood() {
+    void nodeThatKnowsNoNamespaceYetAdmitsNoTenant() {
         isInUse = false;
         assertThat(who(inDefault(), showing("shop." + TokenText.make("alice")))).isEqualTo(REFUSED);
         assertThat(who(inDefault(), ANONYMOUS.inNamespace("shop"))).isEqualTo(REFUSED);
         assertThat(inDefault().showsStatusTo(ANONYMOUS.inNamespace("shop"))).isFalse();
 
-        KvCaller dotted = ANONYMOUS.withToken(inDefault().logInAtOnce("shop.alice", "x"));
-        assertThat(who(inDefault(), dotted)).startsWith("default admin");
-        isInUse = true;
-        assertThat(who(inDefault(), dotted)).isEqualTo(REFUSED);
+        assertThat(who(inDefault(), showing("shop.secret"))).isEqualTo(REFUSED);
+        assertThat(inDefault().logInAtOnce("shop.alice", "x")).isEmpty();
+        assertThat(inDefault().logInAtOnce("default", "shop.x")).isEmpty();
+        assertThat(inDefault().logInAtOnce("alice", "x")).isEmpty();
+        assertThat(inDefault().logInAtOnce("default", "x")).isPresent();
     }
 
     @Test
@@ -263,9 +264,40 @@ class NamespaceCallersTest {
                 .hasMessageContaining("without a login");
     }
 
+    private void changeAs(String user, Consumer<UserEditor> edit) {
+        UserEditor editor = new UserEditor(ofDefault.table());
+        edit.accept(editor);
+        Confinement.protectNamespaces(user, ofDefault.table(), editor.table(), inDefault());
+    }
+
     @Test
-    void unknownNamesAreRefusedOnceANamespaceRequiresALogin() {
-        assertThat(inDefault().logInAtOnce("alice", "x")).isPresent();
+    void onlyAProvedOperatorChangesOperatorsOnceANamespaceRequiresALogin() {
+        add(ofDefault, "ops", "admin");
+        ofDefault.put(UserEditor.newUser("cache").setRole("admin").setConfined(true).build());
+        ofDefault.put(UserEditor.newUser("door").setRole("admin").setAnyPassword(true).build());
+        List<Consumer<UserEditor>> entries =
+                List.of(
+                        users -> add(users, "guest", "admin"),
+                        users -> add(users, "guest", "node"),
+                        users -> add(users, "ops", "admin"),
+                        users -> add(users, "default", "admin"),
+                        users -> users.put(UserEditor.newUser("root").addPolicies("root").build()));
+        entries.forEach(entry -> changeAs("default", entry));
+        anyRequiresLogin = true;
+
+        for (Consumer<UserEditor> entry : entries) {
+            for (String unproved : List.of("default", "cache", "door")) {
+                assertThatThrownBy(() -> changeAs(unproved, entry))
+                        .hasMessageContaining("a namespace requires a login");
+            }
+            changeAs("ops", entry);
+        }
+        changeAs("default", users -> add(users, "app", "write"));
+        changeAs("default", users -> users.setLoginRequired(true));
+    }
+
+    @Test
+    void unknownTokensAreRefusedOnceANamespaceRequiresALogin() {
         anyRequiresLogin = true;
 
         for (CallerLookup open : List.of(inDefault(), inShop())) {

@@ -17,6 +17,7 @@ import io.quorate.server.node.TestNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -139,6 +140,10 @@ class NamespaceUsersTest {
             shop.changeUsers(WHO, editor -> editor.setLoginRequired(true));
             TestNodes.await(() -> open.mayBeOfAnotherNamespace("alice"));
             assertThatThrownBy(() -> logIn(open, "alice", "a")).hasMessageContaining("wrong");
+            assertThat(open.changeUsers(WHO, NamespaceUsersTest::requireLogin))
+                    .failsWithin(Duration.ofMinutes(1))
+                    .withThrowableThat()
+                    .withMessageContaining("a namespace requires a login");
 
             namespaces.edit(2, "shop", entry -> entry.clearLoginRequired());
             TestNodes.await(() -> open.mayBeOfAnotherNamespace("alice"));

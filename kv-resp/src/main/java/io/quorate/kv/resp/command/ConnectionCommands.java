@@ -9,6 +9,7 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.access.AccessControl;
+import io.quorate.kv.protocol.access.NamespacePrefix;
 import io.quorate.kv.resp.acl.Privileges;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.command.ClientCommand.Control;
@@ -54,6 +55,7 @@ final class ConnectionCommands {
         }
         if (request.size() == 2
                 && !client.stay().needsLogin()
+                && !namesNamespace(user, password)
                 && client.server().access().admitsAnonymous()
                 && client.server().access().isCurrent()
                 && !client.identity().isStoredToken(password)) {
@@ -64,7 +66,15 @@ final class ConnectionCommands {
         return logIn(client, user, password, () -> Reply.OK);
     }
 
-    /** A refused login leaves the client who it was. */
+    private static boolean namesNamespace(String user, Bytes password) {
+        boolean isAlone = user.equals(AccessControl.DEFAULT_USER);
+        return NamespacePrefix.of(isAlone ? password.toUtf8() : user).isPresent();
+    }
+
+    /**
+     * A refused login leaves the client who it was. But a client that asked for a namespace does
+     * not stay anonymous, or the requests behind its login would run in another one.
+     */
     private static Job logIn(Client client, String user, Bytes password, Supplier<Bytes> reply) {
         return AsyncReply.of(
                 client,
@@ -81,6 +91,9 @@ final class ConnectionCommands {
                 .logIn(client.requester(Privileges.NONE), user, password)
                 .exceptionallyAsync(
                         failure -> {
+                            if (namesNamespace(user, password)) {
+                                client.identity().requireLogin();
+                            }
                             throw refuse(client, KvFailure.of(failure).detail());
                         },
                         client::execute);

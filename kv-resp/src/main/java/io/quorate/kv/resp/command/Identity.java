@@ -55,6 +55,7 @@ final class Identity {
     private final Server server;
     private final Channel channel;
     private final boolean needsLogin;
+    private boolean hasLoggedIn;
     private volatile @Nullable Login login;
     private @Nullable Privileges ofGroup;
 
@@ -109,11 +110,20 @@ final class Identity {
         CallerRights rights = new CallerRights(server.access(), caller(Optional.of(token)));
         Rights now = rights.get();
         login = new Login(rights, now.isStored() ? now.user() : "");
-
+        hasLoggedIn = true;
         recheck();
     }
 
+    /** Takes all rights from a client that has not logged in, until it does. */
+    void requireLogin() {
+        if (!hasLoggedIn) {
+            login = new Login(null, "");
+            recheck();
+        }
+    }
+
     void logOut() {
+        hasLoggedIn = false;
         login =
                 new Login(
                         needsLogin
