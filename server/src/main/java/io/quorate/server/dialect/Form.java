@@ -68,7 +68,6 @@ public interface Form {
                 SharedKeys.read(keys, translation);
                 form.read(keys, translation);
                 translation.serveOver(protocol);
-                translation.openIfNeeded();
                 translation.rest(keys.left());
                 translation.useTransport();
                 return Optional.of(translation);

@@ -26,7 +26,6 @@ public final class Translation {
 
     private static final String TRANSPORT = "consensus.transport";
     private static final String GRPC = "transport.grpc.";
-    private static final String BIND = GRPC + "bind";
 
     private final Map<String, Given> values = new LinkedHashMap<>();
     private final List<Map<String, Given>> members = new ArrayList<>();
@@ -136,35 +135,6 @@ public final class Translation {
     }
 
     /**
-     * Allows unencrypted access from other machines if the config has a non-loopback address,
-     * because the program for which the config was written allows that too.
-     */
-    void openIfNeeded() {
-        Optional<Given> open =
-                members.stream()
-                        .flatMap(member -> member.values().stream())
-                        .filter(Translation::isExposed)
-                        .findFirst();
-        for (String bind : List.of("server.bind", "server.listen")) {
-            open =
-                    open.or(
-                            () ->
-                                    Optional.ofNullable(values.get(bind))
-                                            .filter(Translation::isExposed));
-        }
-        open.ifPresent(address -> set("server.insecure", address.with("true")));
-        open = open.or(() -> Optional.ofNullable(values.get(BIND)).filter(Translation::isExposed));
-        open.ifPresent(
-                address -> {
-                    set("transport.grpc.insecure", address.with("true"));
-                    remark(
-                            "other machines reach the nodes without encryption and without"
-                                    + " passwords, as the file has none: close the network, or set"
-                                    + " server.tls_* and the transport's tls_*");
-                });
-    }
-
-    /**
      * Moves the translated settings from {@code transport.grpc} to the section of the transport
      * that the config selects with {@code consensus.transport}.
      */
@@ -183,16 +153,6 @@ public final class Translation {
                 set("transport." + chosen.get().name() + "." + setting.key(), given);
             }
         }
-    }
-
-    private static boolean isExposed(Given address) {
-        String text = address.text();
-        boolean isHost = text.matches("[0-9.]+|\\[?[0-9a-fA-F:]+\\]?") && !text.matches("\\d+");
-        return HostPort.findLenient(text)
-                .map(HostPort::host)
-                .or(() -> isHost ? Optional.of(text) : Optional.empty())
-                .filter(host -> !HostPort.isLoopback(host))
-                .isPresent();
     }
 
     /** The translated settings, by their keys in Quorate. */

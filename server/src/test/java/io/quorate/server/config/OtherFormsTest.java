@@ -30,8 +30,12 @@ class OtherFormsTest {
             2 = { host = "127.0.0.1", consensus_port = 21002, client_port = 21102 }
             """;
 
+    private static final String INSECURE =
+            "[server]\ninsecure = true\n[transport.grpc]\ninsecure = true\n";
+
     private static final String PRODUCTION =
-            """
+            INSECURE
+                    + """
             [consensus]
             replica_id = 1
             storage_type = "wal"
@@ -63,7 +67,8 @@ class OtherFormsTest {
             """;
 
     private static final String OF_ONE_NODE =
-            """
+            INSECURE
+                    + """
             [node_config]
             id = 2
             client_addr = "0.0.0.0:21500"
@@ -137,8 +142,7 @@ class OtherFormsTest {
                 .containsEntry("connect_timeout", "5000ms");
         assertThat(node.dataDirectory()).isEqualTo(directory.resolve("data/node-2"));
         assertThat(read(PRODUCTION, "grpc").warnings())
-                .contains("has no meaning here: consensus.performance.message_batch_size")
-                .anyMatch(text -> text.contains("without encryption"));
+                .contains("has no meaning here: consensus.performance.message_batch_size");
     }
 
     @Test
@@ -200,20 +204,24 @@ class OtherFormsTest {
     }
 
     @Test
-    void nodesCanBeReachedWhereOnlyTheirOwnAddressIsOpen() throws IOException {
-        String local =
-                OF_ONE_NODE
-                        .replace("0.0.0.0:21500", "127.0.0.1:21500")
-                        .replace("127.0.0.1:21601", "0.0.0.0:21601");
-        Config config = read(local, "grpc");
-        assertThat(config.mistakes()).isEmpty();
-        assertThat(config.text("transport.grpc.insecure")).isEqualTo("true");
-        assertThat(config.text("server.insecure")).isEqualTo("false");
+    void portsBeyondLoopbackStayClosedUnlessTheFileSaysSo() throws IOException {
+        for (String file : List.of(PRODUCTION, OF_ONE_NODE)) {
+            assertThat(read(file.replace(INSECURE, ""), "grpc").mistakes())
+                    .singleElement()
+                    .asString()
+                    .contains("server.insecure = true");
+            Config forClients = read(file.replace(INSECURE, "[server]\ninsecure = true\n"), "grpc");
+            assertThat(NodePorts.mistakes(forClients, NodeId.of(2)))
+                    .singleElement()
+                    .asString()
+                    .contains("transport.grpc.insecure = true");
+        }
     }
 
     @Test
     void settingsOfTheTransportAreThoseOfTheNamedOne() throws IOException {
-        NodeConfig node = node(PRODUCTION.replace("\"tcp\"", "\"thrift\""), 2);
+        NodeConfig node =
+                node(PRODUCTION.replace("\"tcp\"", "\"thrift\"").replace("grpc]", "thrift]"), 2);
         assertThat(node.transport()).isEqualTo("thrift");
         assertThat(node.settingsOf(Part.TRANSPORT))
                 .containsEntry("bind", "0.0.0.0")

@@ -50,6 +50,8 @@ public final class ConfigParsers {
             storage = { wal_path = "a/b/wal", kv_data_path = "a/kv" }
             network.bind_address = "0.0.0.0:7001"
             replicas.1 = { host = "db", consensus_port = 7001, client_port = 7002 }
+            [server]
+            insecure = true
             """;
 
     private static final String REPLICA_ENDPOINTS =
@@ -65,6 +67,8 @@ public final class ConfigParsers {
             [cluster]
             replication_factor = 3
             initial_members = [{id=1, addr="a:7001"}, {id=2, addr="b:7001"}, {id=3, addr="c:7001"}]
+            [server]
+            insecure = true
             """;
 
     private ConfigParsers() {}
