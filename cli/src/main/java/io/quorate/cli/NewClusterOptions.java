@@ -114,7 +114,8 @@ final class NewClusterOptions {
 
     @Option(
             names = "--insecure",
-            description = "Lets nodes serve clients on other machines, without encryption.")
+            description =
+                    "Lets nodes serve clients on other machines, without encryption or a login.")
     private boolean insecure;
 
     /** Set by picocli. */

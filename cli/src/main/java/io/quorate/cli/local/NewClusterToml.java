@@ -75,7 +75,7 @@ final class NewClusterToml {
         key("data_dir", folder.relativePath(folder.data()));
         admin(cluster);
         if (cluster.insecure()) {
-            line("# Clients are served beyond this machine, without encryption.");
+            line("# Clients are served beyond this machine, without encryption or a login.");
             line("insecure = true");
         }
         if (cluster.secure()) {

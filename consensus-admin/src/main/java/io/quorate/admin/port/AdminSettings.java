@@ -32,7 +32,7 @@ final class AdminSettings {
                                     Setting.bool(
                                             PortSettings.INSECURE,
                                             false,
-                                            "Allows listening beyond this machine without TLS, and admin = open without users."),
+                                            "Allows listening beyond this machine without TLS or without authentication, and admin = open without users."),
                                     Setting.text(
                                             HTTP_LISTEN,
                                             "",
@@ -57,10 +57,19 @@ final class AdminSettings {
 
     /** Contradictions, and access that is more open than it looks. */
     List<SettingProblem> problems() {
-        List<SettingProblem> problems = port.problems();
+        List<SettingProblem> problems = port.problems("see the group's status");
         pageAddress()
                 .flatMap(page -> port.listenProblem(HTTP_LISTEN, page, isPageSecure(), HTTP_TLS))
                 .ifPresent(problems::add);
+        if (isPageSecure()
+                && !port.isGiven(PortSettings.USERS)
+                && port.isExposed(values.text(HTTP_LISTEN))) {
+            problems.add(
+                    new SettingProblem(
+                            HTTP_LISTEN,
+                            "'%s' shows the page to everybody who reaches it; name users, or set insecure = true if that is meant"
+                                    .formatted(values.text(HTTP_LISTEN))));
+        }
         port.require(problems, HTTP_TLS, isPageSecure(), PortSettings.TLS_CERTIFICATE);
         port.require(problems, HTTP_TLS, isPageSecure(), HTTP_LISTEN);
         if (access() == AdminAccess.OPEN

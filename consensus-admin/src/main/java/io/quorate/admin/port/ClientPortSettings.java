@@ -68,17 +68,7 @@ final class ClientPortSettings {
 
     /** Contradictions, and access that is more open than it looks. */
     List<SettingProblem> problems() {
-        List<SettingProblem> problems = port.problems();
-        if (problems.isEmpty()
-                && !port.authenticates()
-                && !port.isInsecure()
-                && !HostPort.isLoopback(port.address().host())) {
-            problems.add(
-                    new SettingProblem(
-                            port.addressKey(),
-                            "'%s' lets everybody who reaches it submit commands; name users, require certificates, or set insecure = true if that is meant"
-                                    .formatted(port.address())));
-        }
+        List<SettingProblem> problems = port.problems("submit commands");
         String given = values.text(ADVERTISE);
         if (!given.isEmpty()
                 && (given.length() > ADDRESS_LENGTH_MAX

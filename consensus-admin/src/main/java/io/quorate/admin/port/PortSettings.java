@@ -58,8 +58,12 @@ record PortSettings(String kind, AdminPortProvider.Plan plan) {
         return "the " + kind + " port";
     }
 
-    /** Contradictions, and access that is more open than it looks. */
-    List<SettingProblem> problems() {
+    /**
+     * Contradictions, and access that is more open than it looks.
+     *
+     * @param access what every caller may do, as a phrase such as "submit commands"
+     */
+    List<SettingProblem> problems(String access) {
         List<SettingProblem> problems = new ArrayList<>();
         listenProblem(addressKey(), plan.address(), isGiven(TLS_CERTIFICATE), TLS_CERTIFICATE)
                 .ifPresent(problems::add);
@@ -69,6 +73,13 @@ record PortSettings(String kind, AdminPortProvider.Plan plan) {
         require(problems, TLS_CLIENTS, !needsCertificates(), TLS_TRUST);
         if (TokenText.isToken(plan.settings().text(USERS))) {
             problems.add(new SettingProblem(USERS, "takes the name of a file, and not a token"));
+        }
+        if (problems.isEmpty() && !authenticates() && isExposed(plan.address())) {
+            problems.add(
+                    new SettingProblem(
+                            addressKey(),
+                            "'%s' lets everybody who reaches it %s; name users, require certificates, or set insecure = true if that is meant"
+                                    .formatted(address(), access)));
         }
         return problems;
     }
@@ -91,7 +102,7 @@ record PortSettings(String kind, AdminPortProvider.Plan plan) {
                     new SettingProblem(
                             key, "must be host:port, such as 127.0.0.1:7200, not '" + text + "'"));
         }
-        if (hasTls || isInsecure() || HostPort.isLoopback(found.get().host())) {
+        if (hasTls || !isExposed(text)) {
             return Optional.empty();
         }
         return Optional.of(
@@ -99,6 +110,14 @@ record PortSettings(String kind, AdminPortProvider.Plan plan) {
                         key,
                         "'%s' can be reached from other machines, without encryption; set %s, or insecure = true if that is meant"
                                 .formatted(text, tlsKey)));
+    }
+
+    /** Whether other machines can reach an address, although {@code insecure} is not set. */
+    boolean isExposed(String address) {
+        return !isInsecure()
+                && HostPort.findLenient(address)
+                        .filter(found -> !HostPort.isLoopback(found.host()))
+                        .isPresent();
     }
 
     boolean isGiven(String key) {

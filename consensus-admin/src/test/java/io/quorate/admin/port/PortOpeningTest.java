@@ -21,6 +21,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -152,15 +153,47 @@ class PortOpeningTest {
     }
 
     @Test
-    void otherMachinesReachItOnlyWithTlsOrOnRequest() {
+    void otherMachinesReachItOnlyWithTlsAndAuthenticationOrOnRequest() {
         String everywhere = "0.0.0.0:7200";
         assertThat(settings(everywhere, Map.of()).problems().toString())
                 .contains("without encryption");
         assertThat(settings(port(), Map.of("http_listen", everywhere)).problems().toString())
                 .contains("without encryption");
         assertThat(settings(everywhere, Map.of("insecure", "true")).problems()).isEmpty();
-        assertThat(settings(everywhere, Map.of("tls_certificate", "c", "tls_key", "k")).problems())
-                .isEmpty();
+        assertThat(problemsWithTls(everywhere)).contains("lets everybody");
+        assertThat(problemsWithTls(everywhere, "tls_trust", "t", "tls_clients", "optional"))
+                .contains("lets everybody");
+        assertThat(problemsWithTls(everywhere, "tls_trust", "t")).isEqualTo("[]");
+        assertThat(problemsWithTls(everywhere, "users", "u")).isEqualTo("[]");
+    }
+
+    @Test
+    void otherMachinesReachThePageOnlyWithUsersOrOnRequest() {
+        String page = "0.0.0.0:7201";
+        assertThat(
+                        problemsWithTls(
+                                port(), "http_listen", page, "http_tls", "true", "tls_trust", "t"))
+                .contains("shows the page to everybody");
+        assertThat(problemsWithTls(port(), "http_listen", page, "http_tls", "true", "users", "u"))
+                .isEqualTo("[]");
+        assertThat(
+                        problemsWithTls(
+                                port(),
+                                "http_listen",
+                                page,
+                                "http_tls",
+                                "true",
+                                "insecure",
+                                "true"))
+                .isEqualTo("[]");
+    }
+
+    private String problemsWithTls(String address, String... keysAndValues) {
+        Map<String, String> given = new HashMap<>(Map.of("tls_certificate", "c", "tls_key", "k"));
+        for (int i = 0; i < keysAndValues.length; i += 2) {
+            given.put(keysAndValues[i], keysAndValues[i + 1]);
+        }
+        return settings(address, given).problems().toString();
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.quorate.server.config;
 
 import io.quorate.api.ClusterId;
 import io.quorate.api.EngineProvider;
-import io.quorate.api.HostPort;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Provider;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -145,7 +145,7 @@ public final class ConfigReader {
             }
             checkCluster();
             boolean insecure = text(ConfigSchema.INSECURE).equals("true");
-            Set<String> loopbackOnly = checkListenAddresses(insecure);
+            Map<String, ListenCheck> ofMembers = checkListenAddresses();
             boolean standalone = text(ConfigSchema.MODE).equals(DeploymentMode.STANDALONE.word());
             new SecurityChecks(this::text, this::mistake, warnings::add).run(standalone, insecure);
             MemberTables members =
@@ -154,7 +154,7 @@ public final class ConfigReader {
                             mistakes,
                             standalone ? address -> Optional.empty() : addressProblem());
 
-            sources.members.forEach(table -> members.read(table, loopbackOnly));
+            sources.members.forEach(table -> members.read(table, ofMembers));
             schema.protocols.forEach(protocol -> fitCommands(protocol, standalone));
             if (standalone) {
                 checkStandalone();
@@ -332,44 +332,55 @@ public final class ConfigReader {
         /**
          * Checks the addresses at which the node listens.
          *
-         * @return the keys of a member's table whose values must be loopback addresses, because
-         *     nodes listen there without encryption
+         * @return the checks for the addresses in a member's table at which nodes listen, by key
          */
-        private Set<String> checkListenAddresses(boolean insecure) {
-            boolean open = insecure || !text(ConfigSchema.TLS_CERTIFICATE).isEmpty();
-            boolean openHttp = insecure || text(ConfigSchema.HTTP_TLS).equals("true");
-            Set<String> loopbackOnly = new TreeSet<>();
-            checkListen(ConfigSchema.LISTEN, "client_address", open, loopbackOnly);
-            String bind = text(ConfigSchema.BIND);
-            if (!bind.isEmpty() && !open && !HostPort.isLoopback(bind)) {
-                mistake(ConfigSchema.BIND, ListenCheck.reachable(bind));
-            }
+        private Map<String, ListenCheck> checkListenAddresses() {
+            ListenCheck clients = ListenCheck.ofClients(this::text);
+            Map<String, ListenCheck> ofMembers = new LinkedHashMap<>();
+            checkListen(ConfigSchema.LISTEN, "client_address", clients, ofMembers);
             for (KvFrontEndProvider protocol : schema.protocols) {
                 String name = protocol.name();
                 checkListen(
                         ClientProtocols.listenKey(name),
                         ClientProtocols.addressKey(name),
-                        open,
-                        loopbackOnly);
+                        clients,
+                        ofMembers);
             }
             if (!text(ConfigSchema.HTTP_LISTEN).equals(NodeConfigs.OFF)) {
-                checkListen(ConfigSchema.HTTP_LISTEN, "http_address", openHttp, loopbackOnly);
+                ListenCheck pages = ListenCheck.ofPages(this::text);
+                checkListen(ConfigSchema.HTTP_LISTEN, "http_address", pages, ofMembers);
             }
-            return loopbackOnly;
+            String bind = text(ConfigSchema.BIND);
+            if (bind.isEmpty()) {
+                return ofMembers;
+            }
+            // That host replaces those of the members' addresses, also for the pages.
+            ofMembers.entrySet().stream()
+                    .filter(entry -> isInMemberTable(entry.getKey()))
+                    .flatMap(entry -> entry.getValue().problemOfHost(bind).stream())
+                    .findFirst()
+                    .ifPresent(what -> mistake(ConfigSchema.BIND, what));
+            return Map.of();
+        }
+
+        private boolean isInMemberTable(String key) {
+            return sources.members.stream().anyMatch(table -> table.containsKey(key));
         }
 
         /**
          * Checks the listen address in the setting {@code key}. If that is not set, the node
-         * listens at the address under {@code addressKey} in its member table. Unless {@code
-         * mayExpose}, that must be a loopback address, so {@code addressKey} is added to {@code
-         * loopbackOnly}, the keys to check for that.
+         * listens at the address under {@code addressKey} in its member table, so the check is
+         * added to {@code ofMembers}.
          */
         private void checkListen(
-                String key, String addressKey, boolean mayExpose, Set<String> loopbackOnly) {
-            if (!text(key).isEmpty()) {
-                ListenCheck.problem(text(key), mayExpose).ifPresent(what -> mistake(key, what));
-            } else if (!mayExpose) {
-                loopbackOnly.add(addressKey);
+                String key,
+                String addressKey,
+                ListenCheck check,
+                Map<String, ListenCheck> ofMembers) {
+            if (text(key).isEmpty()) {
+                ofMembers.put(addressKey, check);
+            } else {
+                check.problem(text(key)).ifPresent(what -> mistake(key, what));
             }
         }
 

@@ -293,7 +293,7 @@ final class ConfigSchema {
                 Setting.bool(
                         INSECURE,
                         false,
-                        "Allows listening beyond this machine without encryption."),
+                        "Allows listening beyond this machine without encryption, or without authentication."),
                 Setting.path(
                         TLS_CERTIFICATE,
                         "",

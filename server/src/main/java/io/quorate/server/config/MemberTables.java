@@ -63,9 +63,9 @@ final class MemberTables {
      * Reads one member.
      *
      * @param given the member's values by key; the empty key carries the location of its table
-     * @param loopbackOnly the keys of addresses that other machines must not be able to reach
+     * @param listening the checks for the addresses at which nodes listen, by key
      */
-    void read(Map<String, ConfigValue> given, Set<String> loopbackOnly) {
+    void read(Map<String, ConfigValue> given, Map<String, ListenCheck> listening) {
         int before = mistakes.size();
         Map<String, ConfigValue> table = new LinkedHashMap<>(given);
         ConfigValue head = table.remove("");
@@ -75,16 +75,16 @@ final class MemberTables {
         ConfigValue address = required(table, "address", origin);
         ConfigValue clientAddress = table.get("client_address");
         checkAddress(address);
-        checkServed("client_address", clientAddress, clientAddresses, loopbackOnly);
+        checkServed("client_address", clientAddress, clientAddresses, listening);
         Map<String, String> furtherAddresses = new LinkedHashMap<>();
         for (KvFrontEndProvider protocol : schema.protocols) {
             String key = ClientProtocols.addressKey(protocol.name());
             ConfigValue served = table.get(key);
-            checkServed(key, served, clientAddresses, loopbackOnly);
+            checkServed(key, served, clientAddresses, listening);
             furtherAddresses.put(protocol.name(), textOf(served));
         }
         ConfigValue httpAddress = table.get("http_address");
-        checkServed("http_address", httpAddress, httpAddresses, loopbackOnly);
+        checkServed("http_address", httpAddress, httpAddresses, listening);
         boolean votes = votes(table.get("role"));
         if (mistakes.size() > before || id == null || address == null) {
             complete = false;
@@ -153,11 +153,13 @@ final class MemberTables {
             String name,
             @Nullable ConfigValue value,
             TreeSet<String> seen,
-            Set<String> loopbackOnly) {
+            Map<String, ListenCheck> listening) {
         if (value == null || value.text().isBlank()) {
             return;
         }
-        ListenCheck.problem(value.text().strip(), !loopbackOnly.contains(name))
+        listening
+                .getOrDefault(name, ListenCheck.ANYWHERE)
+                .problem(value.text().strip())
                 .ifPresent(what -> mistake(value.origin(), name, what));
         unique(seen, name, value);
     }
