@@ -61,6 +61,10 @@ users:
   # ServiceMonitor, a token in monitor.token. It needs TLS for clients.
   secret: ""
 
+# True lets the release run without users.secret. Then whoever reaches its ports may read, write
+# and administer, and without tls.secret nothing is encrypted.
+insecure: false
+
 # Admits only the nodes to the peer port, and to the other ports only the pods of this namespace
 # and the callers below. Both lists are as "from" in a NetworkPolicy.
 networkPolicy:

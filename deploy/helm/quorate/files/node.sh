@@ -21,6 +21,9 @@ for folder in "$volume"/node-*; do
             "delete the claim data-$POD, and then this pod. If not, correct removedNodes."
 done
 
+# The volume is this pod's alone, so no other program relies on an open folder.
+chmod o= "$volume/node-$node" 2>/dev/null || true
+
 # The ConfigMap changes at once, but a pod keeps its Secrets until it is replaced. So a container
 # that restarts during a change of the transport stays at the step of its pod.
 if [ -n "${POD_PORTS:-}" ] && [ "$POD_PORTS" != "$(cat /etc/quorate/ports 2>/dev/null)" ]; then

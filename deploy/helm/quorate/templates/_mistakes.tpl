@@ -26,7 +26,7 @@
   {{- else if and .step $v.tls.secret (not .tlsSecret) (not .insecure) -}}
     {{- fail (printf "transportChange would turn TLS off: to keep it, set transportChange.tlsSecret to %s; to turn it off, set transportChange.insecure to true" $v.tls.secret) -}}
   {{- else if and .step (include "quorate.clientTls" $) (ne .tlsSecret $v.tls.secret) -}}
-    {{- fail "clients get their TLS from tls.secret, which step 3 would take from them. For another authority, renew the certificates within that Secret instead. Otherwise, first upgrade with tls.clients set to false, no users.secret, and --no-hooks" -}}
+    {{- fail "clients get their TLS from tls.secret, which step 3 would take from them. For another authority, renew the certificates within that Secret instead. Otherwise, first upgrade with tls.clients set to false, insecure set to true, no users.secret, and --no-hooks" -}}
   {{- end -}}
 {{- end -}}
 {{- range $v.service.extraPorts -}}
@@ -71,6 +71,10 @@
       {{- fail (printf "a restored cluster needs a new name, but restore.from is %s too: choose another release name or clusterName" .from) -}}
     {{- end -}}
   {{- end -}}
+{{- end -}}
+
+{{- if not (or $v.users.secret $v.insecure) -}}
+  {{- fail "every pod that reaches the nodes could read, write and administer: set tls.secret and users.secret, or add \"insecure: true\" to the values if that is meant" -}}
 {{- end -}}
 
 {{/* Only Helm with a connection sees what an earlier release has left. The nodes check it too. */}}

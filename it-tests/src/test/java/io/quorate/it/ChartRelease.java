@@ -17,8 +17,10 @@ record ChartRelease(String name, List<YamlNode> objects) {
     /**
      * @param values as for Helm's {@code --set}
      */
-    static ChartRelease render(String name, String values, Path... files)
+    static ChartRelease render(String name, String given, Path... files)
             throws IOException, InterruptedException {
+        // Most tests need no users. A test that has some can set the value back.
+        String values = "insecure=true," + given;
         Process helm =
                 template(name, values, files)
                         .redirectError(ProcessBuilder.Redirect.DISCARD)

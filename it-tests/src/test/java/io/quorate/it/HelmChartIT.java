@@ -33,7 +33,7 @@ class HelmChartIT {
 
     private static final String QUORATE = "/opt/quorate/bin/quorate";
     private static final String SECURE =
-            "tls.secret=tls,users.secret=users,protocols.redis=true,protocols.etcd=true";
+            "insecure=false,tls.secret=tls,users.secret=users,protocols.redis=true,protocols.etcd=true";
     private static final String RECIPIENT =
             "backup.recipients={age10yr5y8g2f2f96s360d92lqtanxlweyp20qfclk9z9dm7uqjlccfswq4t3f}";
 
@@ -50,6 +50,8 @@ class HelmChartIT {
             textBlock =
                     """
                     replica=5|replica
+                    replicas=3|add "insecure: true"
+                    tls.secret=a|set tls.secret and users.secret
                     replicas=2|with two voters
                     resources.limits.memory=256Mi|at least 512Mi
                     resources.limits=null|at least 512Mi
@@ -65,8 +67,8 @@ class HelmChartIT {
                     transportChange.step=1,transportChange.tlsSecret=a,transportChange.insecure=true|not both
                     tls.secret=a,transportChange.step=1,transportChange.insecure=true|tls.clients set to false
                     tls.secret=a,transportChange.step=1,transportChange.tlsSecret=b|within that Secret
-                    settings.cluster.founding=majority|cluster.founding, which the chart decides
-                    settings.consensus.storage_type=memory|storage_type, which the chart decides
+                    insecure=true,settings.cluster.founding=majority|cluster.founding, which the chart decides
+                    insecure=true,settings.consensus.storage_type=memory|storage_type, which the chart decides
                     """)
     void refusesMistakes(String values, String message) throws Exception {
         assertThat(ChartRelease.refusal("shop", values)).contains(message);
@@ -248,7 +250,7 @@ class HelmChartIT {
                         "the new config has mistakes",
                         "clusterName=other",
                         "cannot become other",
-                        "users.secret=",
+                        "users.secret=,insecure=true",
                         "runs with users.secret, which these values lack");
         for (Map.Entry<String, String> each : refusals.entrySet()) {
             ChartRelease next = ChartRelease.render("shop", SECURE + "," + each.getKey());
