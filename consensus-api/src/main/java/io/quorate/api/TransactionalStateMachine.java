@@ -5,6 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -350,6 +351,15 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
      */
     public final StateSnapshot prepareCanonicalForm() {
         return betweenBatches(store::canonicalForm);
+    }
+
+    /**
+     * The {@linkplain TransactionalStore#location location} of the store. Internal.
+     *
+     * @hidden
+     */
+    public final Optional<Path> storeLocation() {
+        return store.location();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.quorate.api;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -113,6 +114,14 @@ public interface TransactionalStore<T> extends AutoCloseable {
      * still be open; writing that one may fail afterwards.
      */
     void restore(long position, InputStream in) throws IOException;
+
+    /**
+     * The file or folder that holds the data; by default, none is known. The replica reports a
+     * concern if all users of the machine can read it.
+     */
+    default Optional<Path> location() {
+        return Optional.empty();
+    }
 
     /** Discards an open batch, and closes the database. Does nothing the second time. */
     @Override

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Codec;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TransactionalStateMachine;
+import io.quorate.api.support.DurableFiles;
 import io.quorate.store.rocksdb.KeyValues;
 import io.quorate.store.rocksdb.RocksStore;
 import io.quorate.store.sqlite.SqliteStore;
@@ -35,7 +36,7 @@ enum DiskLetters {
 
     /** Writes a database as an application does before it has a replica. */
     void create(Path folder, String text) throws Exception {
-        Files.createDirectories(folder);
+        DurableFiles.createDirectories(folder);
         switch (this) {
             case SQLITE -> {
                 try (Connection db =

@@ -21,7 +21,7 @@ public record ClusterVerdict(
 
     /** The states of a cluster, as its clients experience them. */
     public enum State {
-        /** All members are up, and nothing needs an operator's attention. */
+        /** All members are up, and nothing threatens the service. */
         HEALTHY("healthy"),
         /**
          * The cluster serves clients, but a member is down, or something needs an operator's

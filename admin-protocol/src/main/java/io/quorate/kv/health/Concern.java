@@ -31,6 +31,14 @@ public record Concern(String kind, String problem, String remedy, String command
                 .toList();
     }
 
+    /**
+     * Whether this makes its cluster degraded. An open data folder does not threaten the service,
+     * so a rolling restart need not wait until it is closed.
+     */
+    public boolean degrades() {
+        return !kind.equals("open-folder");
+    }
+
     /** Whether the command connects to the cluster, and so needs the options that select it. */
     public boolean hasClientCommand() {
         return CLIENT_COMMAND.matcher(command).lookingAt();

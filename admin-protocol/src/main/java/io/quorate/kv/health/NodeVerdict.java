@@ -68,13 +68,13 @@ public record NodeVerdict(
                 List.of());
     }
 
-    /** Whether the member is up, and reports nothing that needs an operator's attention. */
+    /** Whether the member is up, and reports nothing that threatens its service. */
     public boolean isHealthy() {
         return condition.isUp()
                 && !diskFull
                 && clockAheadMillis == 0
                 && programProblem.isEmpty()
-                && concerns.isEmpty();
+                && concerns.stream().noneMatch(Concern::degrades);
     }
 
     /**

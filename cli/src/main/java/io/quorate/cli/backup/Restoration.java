@@ -11,6 +11,7 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.support.DurableFiles;
+import io.quorate.api.support.PrivateFiles;
 import io.quorate.cli.local.Folders;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
@@ -178,6 +179,7 @@ public final class Restoration {
     /** Writes the marker file, which keeps the node from starting until it is fully restored. */
     private void mark() throws IOException {
         requireNoDanglingLink();
+        PrivateFiles.closeIfEmpty(config.dataDirectory());
         DurableFiles.createDirectories(staging);
         DurableFiles.write(staging.resolve(MARKER), backupId());
     }

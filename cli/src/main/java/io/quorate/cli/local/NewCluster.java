@@ -123,7 +123,11 @@ public record NewCluster(
             throw new IllegalArgumentException("transport '" + transport + "' has no TLS");
         }
         boolean existed = Files.exists(folder.path());
-        DurableFiles.createDirectories(folder.path());
+        if (!Files.isDirectory(folder.path())) {
+            // Other users may read the config. Keys, tokens and data are private by themselves.
+            Files.createDirectories(folder.path());
+            DurableFiles.syncDirectory(folder.path().resolve(".."));
+        }
         Path temporary = folder.path().resolve("quorate.toml.tmp");
         try {
             String toml = toml(folder);

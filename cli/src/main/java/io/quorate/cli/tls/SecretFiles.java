@@ -1,7 +1,7 @@
 package io.quorate.cli.tls;
 
 import io.quorate.api.support.DurableFiles;
-import io.quorate.runtime.backup.StagedFile;
+import io.quorate.api.support.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ public final class SecretFiles {
      * @throws java.nio.file.FileAlreadyExistsException if it exists
      */
     public static void write(Path file, String text) throws IOException {
-        StagedFile.createPrivate(file);
+        PrivateFiles.createFile(file);
         Files.writeString(file, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
         DurableFiles.syncDirectory(file.toAbsolutePath().resolveSibling(""));
     }

@@ -5,6 +5,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.MemberVersions;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
+import io.quorate.kv.health.Concern;
 import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.MemberStatus;
@@ -107,7 +108,9 @@ public final class GroupStatus {
      *     replica does not lead
      */
     public ClusterHealthReply clusterHealth() {
-        boolean hasConcern = status(StatusRequest.getDefaultInstance()).getConcernsCount() > 0;
+        boolean hasConcern =
+                Concern.allOf(status(StatusRequest.getDefaultInstance()).build()).stream()
+                        .anyMatch(Concern::degrades);
         return member.clusterHealth(peer -> "", any -> hasConcern);
     }
 

@@ -27,7 +27,8 @@ public final class DurableFiles {
     private DurableFiles() {}
 
     /**
-     * Creates a directory and its parents, unless it exists. It may be a link to a directory.
+     * Creates a directory and its parents, unless it exists. It may be a link to a directory. Only
+     * their owner may use the directories that this creates.
      *
      * @throws IOException if it cannot be created, or another kind of file has its name
      */
@@ -39,7 +40,7 @@ public final class DurableFiles {
         }
         createDirectories(parent);
         try {
-            Files.createDirectory(absolute);
+            PrivateFiles.createFolder(absolute);
         } catch (FileAlreadyExistsException e) {
             // Another process may have created it in the meantime.
             if (!Files.isDirectory(absolute)) {

@@ -72,7 +72,7 @@ public final class SpoolFolder {
 
     /** Opens a new file that ends with its channel, or with the process. */
     FileChannel newFile() throws IOException {
-        return FileChannel.open(
+        return PrivateFiles.open(
                 Objects.requireNonNull(path).resolve("state-" + UUID.randomUUID() + ".part"),
                 StandardOpenOption.CREATE_NEW,
                 StandardOpenOption.READ,

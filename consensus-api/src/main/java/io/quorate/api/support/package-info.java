@@ -5,6 +5,7 @@
  * <p>Begin at {@link DurableFiles}, which writes files that survive a power failure.
  *
  * <ul>
+ *   <li>{@link PrivateFiles} keeps other users of the machine out of files and folders.
  *   <li>{@link Reloadable} reads files that change while a node runs, such as certificates and
  *       tokens.
  *   <li>A {@link Spool} holds a saved state outside the heap, in a {@link SpoolFolder}.

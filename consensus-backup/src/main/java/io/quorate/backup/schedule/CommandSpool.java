@@ -1,6 +1,7 @@
 package io.quorate.backup.schedule;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.support.DurableFiles;
 import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.archive.LoggedCommand;
 import java.io.IOException;
@@ -229,7 +230,7 @@ final class CommandSpool {
         if (!files.isEmpty()) {
             files.getLast().finish();
         }
-        Files.createDirectories(folder);
+        DurableFiles.createDirectories(folder);
         Path path = folder.resolve(String.format(Locale.ROOT, "%018d.spool", nextNumber++));
         SpoolFile file = SpoolFile.create(path, storage.get(), needed);
         files.add(file);

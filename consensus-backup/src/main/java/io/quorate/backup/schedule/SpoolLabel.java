@@ -1,5 +1,6 @@
 package io.quorate.backup.schedule;
 
+import io.quorate.api.support.DurableFiles;
 import io.quorate.backup.archive.ArchiveId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +38,7 @@ record SpoolLabel(ArchiveId archive, String storage) {
     /** Like the commands, it is not synced. */
     void writeIn(Path folder) throws IOException {
         if (!in(folder).equals(Optional.of(this))) {
-            Files.createDirectories(folder);
+            DurableFiles.createDirectories(folder);
             Files.writeString(folder.resolve(FILE), archive + "\n" + storage + "\n");
         }
     }

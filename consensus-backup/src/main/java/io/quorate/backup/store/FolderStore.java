@@ -1,6 +1,7 @@
 package io.quorate.backup.store;
 
 import io.quorate.api.support.DurableFiles;
+import io.quorate.api.support.PrivateFiles;
 import io.quorate.runtime.storage.FreeSpace;
 import java.io.EOFException;
 import java.io.IOException;
@@ -97,7 +98,7 @@ public final class FolderStore implements ObjectStore {
 
     private void write(Path draft, byte[] content) throws IOException {
         try (FileChannel out =
-                FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                PrivateFiles.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             // The time is that of the file server's clock, like those of the other drafts.
             removeDraftsBefore(Files.getLastModifiedTime(draft).toInstant().minus(DRAFT_AGE_MAX));
             for (int done = 0; done < content.length; ) {

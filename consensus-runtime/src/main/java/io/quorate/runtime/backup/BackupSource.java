@@ -2,6 +2,7 @@ package io.quorate.runtime.backup;
 
 import io.quorate.api.Progress;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.support.PrivateFiles;
 import io.quorate.runtime.storage.SpareSpace;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -50,7 +51,7 @@ public record BackupSource(BackupInfo info, int crc32c, Content state, Closeable
     static BackupSource copy(BackupOrigin origin, String engine, Content state, SpareSpace space)
             throws IOException {
         Path path = space.folder().resolve("backup-" + UUID.randomUUID() + ".part");
-        StagedFile.createPrivate(path);
+        PrivateFiles.createFile(path);
         FileChannel file =
                 FileChannel.open(
                         path,

@@ -31,7 +31,7 @@ public final class LinkedSnapshot {
     public static StateFiles keep(StateSnapshot snapshot, Path folder) throws IOException {
         try (snapshot) {
             DurableFiles.deleteTree(folder);
-            Files.createDirectories(folder);
+            DurableFiles.createDirectories(folder);
             Optional<Checkpoint> checkpoint = snapshot.checkpoint();
             List<StateFiles.File> files = new ArrayList<>();
             for (Checkpoint.Part part : checkpoint.map(Checkpoint::files).orElse(List.of())) {

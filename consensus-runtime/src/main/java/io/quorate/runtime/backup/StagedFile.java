@@ -1,6 +1,7 @@
 package io.quorate.runtime.backup;
 
 import io.quorate.api.support.DurableFiles;
+import io.quorate.api.support.PrivateFiles;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -8,7 +9,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.UUID;
 
 /**
@@ -34,7 +34,7 @@ public final class StagedFile implements BackupWriter.Target, AutoCloseable {
         // Unique, so that concurrent or interrupted commands do not collide with this one.
         this.temporary =
                 file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
-        createPrivate(temporary);
+        PrivateFiles.createFile(temporary);
         this.out = new FileOutputStream(temporary.toFile());
     }
 
@@ -43,22 +43,6 @@ public final class StagedFile implements BackupWriter.Target, AutoCloseable {
         StagedFile staged = new StagedFile(path);
         staged.temporary.toFile().deleteOnExit();
         return staged;
-    }
-
-    /**
-     * Creates an empty file that is never readable by others, not even for a moment.
-     *
-     * @throws FileAlreadyExistsException if it exists
-     */
-    public static void createPrivate(Path file) throws IOException {
-        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createFile(
-                    file,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------")));
-        } else {
-            Files.createFile(file);
-        }
     }
 
     /** The folder of the file. */

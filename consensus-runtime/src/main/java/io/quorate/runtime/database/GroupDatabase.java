@@ -17,8 +17,10 @@ import io.quorate.runtime.host.apply.InitialData;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.session.DatabaseOwner;
 import io.quorate.runtime.session.ReplicaSessions;
+import io.quorate.runtime.support.FolderConcern;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,6 +48,7 @@ public final class GroupDatabase {
     private final OriginCalls calls;
     private final DatabaseRecord record;
     private final Ownership ownership;
+    private final Optional<FolderConcern> exposure;
 
     /** Whether the state's own code sees the mark, which a store keeps to itself. */
     private final boolean isMarkVisible;
@@ -77,6 +80,11 @@ public final class GroupDatabase {
                                         context.cluster().toString(),
                                         context.group(),
                                         history.get().orElse(incarnation)));
+        this.exposure =
+                context.stateMachine() instanceof TransactionalStateMachine<?, ?, ?> stored
+                        ? code.get(stored::storeLocation)
+                                .map(path -> FolderConcern.ofDatabase(context.self(), path))
+                        : Optional.empty();
         this.isMarkVisible = !(context.stateMachine() instanceof TransactionalStateMachine);
         this.isAtStart = code.get(context.stateMachine()::lastApplied) == 0;
         if (!isMarkVisible) {
@@ -152,7 +160,9 @@ public final class GroupDatabase {
     /** Never blocks. */
     public List<Concern> concerns() {
         FounderCheck check = founders;
-        return check == null ? List.of() : check.concerns();
+        List<Concern> concerns = new ArrayList<>(check == null ? List.of() : check.concerns());
+        exposure.ifPresent(found -> concerns.addAll(found.concerns()));
+        return concerns;
     }
 
     /** The state machine for the engine, which tells it of the {@link InitialData}. */

@@ -31,6 +31,7 @@ import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.host.thread.CallbackPool;
 import io.quorate.runtime.storage.SharedStorage;
 import io.quorate.runtime.storage.WalStorageProvider;
+import io.quorate.runtime.support.FolderConcern;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -104,7 +105,8 @@ public final class GroupNode implements ReplicaRuntime.Node {
                         control,
                         new CallbackPool(),
                         new EventSummary(plan.self().id(), control),
-                        SharedParts.backupsOf(plan));
+                        SharedParts.backupsOf(plan),
+                        new FolderConcern(plan.self().id(), plan.folder()));
         this.settings = new GroupEngineSettings(environment.engines(), plan.engineSettings());
         this.restores = new PendingRestores(node);
         this.loop =

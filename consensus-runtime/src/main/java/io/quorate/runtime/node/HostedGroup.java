@@ -133,6 +133,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
         // The server has its own log and moves its own replicas, and a simulation needs neither.
         if (blank.isEmpty() && node.control().hasThreads()) {
             engine.addListener(node.events().newLog());
+            group.addConcerns(node.folder()::concerns);
             host.setOnAwake(RemovalWatch.addTo(group, host::asleep)::resume);
         }
         parts.add(() -> onClosed.accept(this));

@@ -14,6 +14,7 @@ import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.host.thread.CallbackPool;
 import io.quorate.runtime.storage.SharedStorage;
 import io.quorate.runtime.support.Fields;
+import io.quorate.runtime.support.FolderConcern;
 import java.util.Optional;
 
 /**
@@ -33,7 +34,8 @@ record SharedParts(
         Lanes control,
         CallbackPool callbacks,
         EventSummary events,
-        Optional<BackupScheduler> backups) {
+        Optional<BackupScheduler> backups,
+        FolderConcern folder) {
 
     static Optional<BackupScheduler> backupsOf(ReplicaRuntime.NodePlan plan) {
         return plan.backups()

@@ -31,6 +31,7 @@ import io.quorate.runtime.history.RestoreNotice;
 import io.quorate.runtime.rejoin.RejoinHost;
 import io.quorate.runtime.start.Opening;
 import io.quorate.runtime.start.ReplicaStart;
+import io.quorate.runtime.support.FolderConcern;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -174,6 +175,9 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
         group.addConcerns(() -> gate.status().concerns());
         group.addConcerns(gate::changeConcerns);
         group.addConcerns(() -> dataLoss(group));
+        if (plan.storage().survivesProcess()) {
+            group.addConcerns(new FolderConcern(context.node(), context.directory())::concerns);
+        }
         group.start();
         notice.close();
         gate.watchFailure(() -> hasFailed(group));

@@ -2,6 +2,7 @@ package io.quorate.runtime.restore;
 
 import io.quorate.api.support.DirectoryLock;
 import io.quorate.api.support.DurableFiles;
+import io.quorate.api.support.PrivateFiles;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.SetAside;
 import io.quorate.runtime.backup.StagedBackup;
@@ -82,6 +83,7 @@ final class DataFolder {
     }
 
     DirectoryLock lock() throws IOException {
+        PrivateFiles.closeIfEmpty(folder);
         DurableFiles.createDirectories(folder);
         if (DirectoryLock.isTaken(folder.toRealPath())) {
             throw new IllegalStateException(folder + " is in use: stop the replica first");

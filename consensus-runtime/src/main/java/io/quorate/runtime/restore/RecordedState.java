@@ -2,10 +2,10 @@ package io.quorate.runtime.restore;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.StateMachine;
+import io.quorate.api.support.PrivateFiles;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupSource;
 import io.quorate.runtime.backup.SalvageTarget;
-import io.quorate.runtime.backup.StagedFile;
 import io.quorate.runtime.session.SnapshotTime;
 import io.quorate.runtime.session.SubmittedCommands;
 import io.quorate.runtime.support.StateWithCommands;
@@ -32,7 +32,7 @@ final class RecordedState implements SalvageTarget, Closeable {
 
     RecordedState(Path folder) throws IOException {
         this.file = folder.resolve("salvage-" + UUID.randomUUID() + ".part");
-        StagedFile.createPrivate(file);
+        PrivateFiles.createFile(file);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.quorate.runtime.storage;
 
 import io.quorate.api.support.DurableFiles;
+import io.quorate.api.support.PrivateFiles;
 import io.quorate.api.support.Shortage;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -39,6 +40,7 @@ public final class FileDisk implements Disk {
      */
     public static FileDisk in(Path directory) throws IOException {
         Path absolute = directory.toAbsolutePath().normalize();
+        PrivateFiles.closeIfEmpty(absolute);
         DurableFiles.createDirectories(absolute);
         return new FileDisk(absolute.toRealPath());
     }

@@ -1,5 +1,6 @@
 package io.quorate.runtime.storage;
 
+import io.quorate.api.support.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
@@ -41,7 +42,7 @@ final class FileDiskFile implements DiskFile {
     static FileDiskFile open(Path path, boolean create) throws IOException {
         FileChannel writing =
                 create
-                        ? FileChannel.open(
+                        ? PrivateFiles.open(
                                 path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
                         : FileChannel.open(path, StandardOpenOption.WRITE);
         try {

@@ -4,6 +4,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.quorate.api.support.DirectoryLock;
 import io.quorate.api.support.DurableFiles;
+import io.quorate.api.support.PrivateFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,6 +52,7 @@ final class StoreDirectory implements AutoCloseable {
             throw new DamagedDatabaseException(
                     directory, "has a directory for its lock file", null);
         }
+        PrivateFiles.closeIfEmpty(directory);
         DurableFiles.createDirectories(directory);
         return new StoreDirectory(directory, DirectoryLock.acquire(directory));
     }
@@ -123,7 +125,7 @@ final class StoreDirectory implements AutoCloseable {
     long begin() throws IOException {
         long number = ++highest;
         mark(number);
-        Files.createDirectory(database(number));
+        PrivateFiles.createFolder(database(number));
         return number;
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.server.audit;
 
 import io.quorate.api.support.DurableFiles;
+import io.quorate.api.support.PrivateFiles;
 import io.quorate.server.config.AuditConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,7 +42,7 @@ final class AuditFile {
         boolean isNew = Files.notExists(file);
         String text = (endsInLine(file) ? "\n" : "") + String.join("\n", lines) + "\n";
         try (FileChannel out =
-                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+                PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
             while (bytes.hasRemaining()) {
                 out.write(bytes);

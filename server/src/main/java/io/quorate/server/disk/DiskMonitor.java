@@ -1,10 +1,12 @@
 package io.quorate.server.disk;
 
 import io.quorate.admin.status.DataFiles;
+import io.quorate.admin.status.StatusNotes;
 import io.quorate.api.Providers;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageProvider;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.runtime.support.FolderConcern;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Part;
 import io.quorate.server.disk.Reserve.Space;
@@ -48,6 +50,7 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
     private final Scheduler scheduler;
     private final Reserve reserve;
     private final DataFiles data;
+    private final FolderConcern folder;
     private volatile Space space = Space.UNLIMITED;
     private volatile Optional<String> refusedWrite = Optional.empty();
 
@@ -70,6 +73,7 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
                                 config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER),
                                 config.dataDirectory().resolve(NodeConfig.STORE_FOLDER),
                                 config.dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER)));
+        this.folder = new FolderConcern(config.self(), config.dataDirectory());
         this.reserve = new Reserve(new FileVolume(config.dataDirectory()), segmentBytes(config));
         check(reserve::open);
     }
@@ -161,6 +165,7 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
                 .setDiskFree(now.freeBytes())
                 .setDiskFull(full.isPresent());
         addConcerns(status, now);
+        folder.concerns().forEach(concern -> StatusNotes.concern(status, concern));
     }
 
     private void addConcerns(StatusReply.Builder status, Space now) {

@@ -5,6 +5,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.kv.v1.ConcernStatus;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.runtime.support.FolderConcern;
 import io.quorate.server.replica.KvReplica;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.OpenPorts;
@@ -21,7 +22,7 @@ import java.util.Set;
 final class NamespaceReport implements StatusFilter {
 
     private static final Set<String> OF_THE_NODE =
-            Set.of(ConcernKind.DISK_LOW.word(), ConcernKind.DISK_CHECK.word());
+            Set.of(ConcernKind.DISK_LOW.word(), ConcernKind.DISK_CHECK.word(), FolderConcern.KIND);
 
     private final String name;
     private final ConsensusEngine cluster;

@@ -5,9 +5,9 @@ import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceRestore;
 import io.quorate.api.Bytes;
 import io.quorate.api.support.DurableFiles;
+import io.quorate.api.support.PrivateFiles;
 import io.quorate.kv.state.RestoredState;
 import io.quorate.runtime.backup.BackupFile;
-import io.quorate.runtime.backup.StagedFile;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.placement.BackupUploads;
@@ -69,7 +69,7 @@ public final class UploadedBackups {
         }
         requireSpace(size, received);
         if (!Files.exists(fileOf(group))) {
-            StagedFile.createPrivate(fileOf(group));
+            PrivateFiles.createFile(fileOf(group));
         }
         groups.add(group);
         Files.write(fileOf(group), data.toByteArray(), StandardOpenOption.APPEND);

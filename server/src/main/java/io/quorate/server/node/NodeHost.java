@@ -1,6 +1,7 @@
 package io.quorate.server.node;
 
 import io.quorate.api.ConsensusError;
+import io.quorate.api.support.PrivateFiles;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.rejoin.RejoinHost;
 import io.quorate.runtime.start.Opening;
@@ -38,6 +39,7 @@ final class NodeHost implements ReplicaStart.Host<Node> {
     }
 
     Node start() {
+        PrivateFiles.closeIfEmpty(config.dataDirectory());
         return repair.start(() -> ReplicaStart.await(this, "rejoin-" + config.self()));
     }
 

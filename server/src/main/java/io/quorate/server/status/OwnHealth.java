@@ -1,5 +1,6 @@
 package io.quorate.server.status;
 
+import io.quorate.kv.health.Concern;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.v1.NodeInfo;
@@ -14,7 +15,7 @@ public final class OwnHealth implements NodeInfoPart {
     /** Records whether this node's status shows a problem that needs a person. */
     public void record(StatusReply status) {
         needsPerson =
-                status.getConcernsCount() > 0
+                Concern.allOf(status).stream().anyMatch(Concern::degrades)
                         || status.getDiskFull()
                         || status.getClockAheadMillis() + status.getClockBehindMillis() > 0
                         || !status.getProgramProblem().isEmpty();

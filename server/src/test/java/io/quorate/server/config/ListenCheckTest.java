@@ -31,7 +31,7 @@ class ListenCheckTest {
 
     private List<Mistake> mistakes(String settings) throws IOException {
         Path file = Files.writeString(directory.resolve("quorate.toml"), WITH_CERTIFICATE);
-        return new ConfigReader().read(file, Map.of(), List.of(settings.split(" "))).mistakes();
+        return new ConfigReader().read(file, Map.of(), List.of(settings.split(" ", -1))).mistakes();
     }
 
     @ParameterizedTest

@@ -16,10 +16,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What running nodes show about problems and changes that an operator has to know of. */
@@ -88,6 +91,26 @@ class ConcernsTest {
             TestNodes.await(() -> !get(other, "/metrics").body().contains(label));
             TestNodes.await(() -> get(nodes.node(removed), "/health/ready").statusCode() == 503);
             assertThat(get(other, "/metrics").body()).contains("quorate_link_connected{");
+        }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void openFolderIsAConcernThatLeavesTheClusterHealthy() throws IOException {
+        try (TestNodes nodes = TestNodes.replicated(directory, 1, "consensus.storage=wal")) {
+            Path folder = nodes.config(1).dataDirectory();
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder)))
+                    .isEqualTo("rwx------");
+            nodes.stop(1);
+            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+            nodes.start(1);
+
+            try (KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
+                TestNodes.await(() -> client.clusterHealth().join().getHealth().equals("healthy"));
+                assertThat(Concern.allOf(client.status(false).join()))
+                        .extracting(Concern::kind)
+                        .containsExactly("open-folder");
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TransactionalStore;
+import io.quorate.api.support.PrivateFiles;
 import io.quorate.kv.HeldState;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvEntry;
@@ -47,6 +48,7 @@ import org.jspecify.annotations.Nullable;
 public final class RocksStore implements TransactionalStore<KeyValues> {
 
     private final KvStore store;
+    private final Path folder;
 
     /** Keeps a commit away while a view opens, which could otherwise exceed its position. */
     private final StampedLock commits = new StampedLock();
@@ -54,8 +56,9 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
     private final Batch batch = new Batch();
     private @Nullable Transaction command;
 
-    RocksStore(KvStore store) {
+    RocksStore(KvStore store, Path folder) {
         this.store = store;
+        this.folder = folder;
     }
 
     /**
@@ -86,7 +89,8 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
                         () ->
                                 provider.open(
                                         new KvStoreContext(
-                                                folder, KvLimits.DEFAULT, false, parsed))));
+                                                folder, KvLimits.DEFAULT, false, parsed))),
+                folder);
     }
 
     /**
@@ -108,6 +112,8 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
             }
             Path copy = folder.resolve("import.tmp");
             try {
+                Files.deleteIfExists(copy);
+                PrivateFiles.createFile(copy);
                 try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(copy))) {
                     KvSnapshotFormat.write(new PlainDatabase(plain), out);
                 }
@@ -126,6 +132,11 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
         } catch (UncheckedIOException | ConsensusException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    @Override
+    public Optional<Path> location() {
+        return Optional.of(folder);
     }
 
     @Override

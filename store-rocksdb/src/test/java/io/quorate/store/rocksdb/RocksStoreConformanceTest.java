@@ -44,7 +44,8 @@ class RocksStoreConformanceTest extends TransactionalStoreTck<KeyValues> {
                         Proxy.newProxyInstance(
                                 KvStore.class.getClassLoader(),
                                 new Class<?>[] {KvStore.class},
-                                withDamagedKey));
+                                withDamagedKey),
+                folder);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.store.sqlite;
 import io.quorate.api.FileSnapshot;
 import io.quorate.api.Progress;
 import io.quorate.api.support.DurableFiles;
+import io.quorate.api.support.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -65,7 +66,7 @@ final class DatabaseCopy implements AutoCloseable {
                     new IOException("No space left on device for " + bytes + " bytes"));
         }
         try (DatabaseCopy copy = new DatabaseCopy(file)) {
-            Files.createDirectory(copy.folder);
+            PrivateFiles.createFolder(copy.folder);
             int code =
                     source.getDatabase()
                             .backup(

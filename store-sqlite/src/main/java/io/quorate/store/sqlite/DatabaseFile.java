@@ -4,12 +4,14 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.quorate.api.support.DirectoryLock;
 import io.quorate.api.support.DurableFiles;
+import io.quorate.api.support.PrivateFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -47,7 +49,10 @@ final class DatabaseFile implements AutoCloseable {
         this.setup = setup;
     }
 
-    /** Locks the database, and deletes the copies that a crash has left. */
+    /**
+     * Locks the database, creates it if it is missing, and deletes the copies that a crash has
+     * left.
+     */
     static DatabaseFile lock(Path given, SqliteStore.Setup setup) throws IOException {
         if (Files.isDirectory(given)) {
             throw new IOException(given + " is a folder; name the file of the database");
@@ -60,6 +65,11 @@ final class DatabaseFile implements AutoCloseable {
             for (Path copy : left) {
                 DurableFiles.deleteTree(copy);
             }
+            // SQLite gives its log and its shared memory the permissions of the database.
+            if (Files.notExists(path)) {
+                PrivateFiles.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+                        .close();
+            }
         } catch (IOException e) {
             lock.close();
             throw e;
@@ -69,6 +79,10 @@ final class DatabaseFile implements AutoCloseable {
 
     private static Path sibling(Path file, String suffix) {
         return file.resolveSibling(file.getFileName() + suffix);
+    }
+
+    Path path() {
+        return path;
     }
 
     /** Opens a connection that commits each statement. */

@@ -87,6 +87,11 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     }
 
     @Override
+    public Optional<Path> location() {
+        return Optional.of(file.path());
+    }
+
+    @Override
     public Map<Bytes, Bytes> sessionRows() throws IOException {
         try {
             return readers.read(OwnTables::sessionRows);
