@@ -387,8 +387,8 @@ public final class Replica implements AutoCloseable {
     /**
      * Lets this replica bootstrap a new, empty group as soon as a majority of the voters is up,
      * whatever its {@link FoundingRule}. The permission ends when this replica closes, and does
-     * nothing if it or a peer that it hears has a history. It works for a group of a {@link
-     * ReplicaNode} too.
+     * nothing if it or a peer that it hears has a history. In a group of a {@link ReplicaNode}, it
+     * also begins beside a voter that still stores an earlier group with the same number.
      *
      * <p>It states that the group is new. If the missing voters have data, the group begins again
      * without it, so this is a call for the moment that creates a group, and not for every start.

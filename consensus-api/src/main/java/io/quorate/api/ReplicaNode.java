@@ -34,8 +34,11 @@ import org.jspecify.annotations.Nullable;
  *         ReplicaNode.builder(NodeId.of(1), nodes, Path.of("/var/lib/shards"))
  *                 .transport("grpc", Map.of("insecure", "true")) // no TLS: trusted networks only
  *                 .start()) {
- *     Replica shard = node.add(7, nodes, counter);
- *     Bytes result = shard.submit(Bytes.utf8("add 1")).toCompletableFuture().join();
+ *     boolean hasMovedAway = node.hasHosted(7) && !node.groups().contains(7);
+ *     if (!hasMovedAway) {
+ *         Replica shard = node.add(7, nodes, counter);
+ *         Bytes result = shard.submit(Bytes.utf8("add 1")).toCompletableFuture().join();
+ *     }
  * }
  * }</pre>
  *

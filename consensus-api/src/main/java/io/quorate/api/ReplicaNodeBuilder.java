@@ -157,8 +157,8 @@ public final class ReplicaNodeBuilder {
     }
 
     /**
-     * Makes {@link #start} {@linkplain ReplicaNode#destroy destroy} these groups, without repairing
-     * them first. Use it for a single start, if a group's records are damaged and no peer has them.
+     * Makes {@link #start} delete this node's replicas of these groups, without repairing them
+     * first. Use it for a single start, if a group's records are damaged and no peer has them.
      */
     public ReplicaNodeBuilder removeGroups(Set<Integer> groups) {
         removedGroups = Set.copyOf(groups);

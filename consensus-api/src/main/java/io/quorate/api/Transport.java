@@ -3,6 +3,7 @@ package io.quorate.api;
 import io.quorate.api.support.TransferBudget;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Moves envelopes between the nodes of a cluster, without interpreting their payloads.
@@ -81,6 +82,15 @@ public interface Transport extends AutoCloseable {
      */
     default Duration reconnectMax() {
         return Duration.ofSeconds(2);
+    }
+
+    /**
+     * Why this transport keeps refusing a node that has its cluster's name and is not among its
+     * peers, if it does. A replica without data bootstraps no group meanwhile, since that node may
+     * have the group's data. A transport that wraps another returns that one's.
+     */
+    default Optional<String> refusedStranger() {
+        return Optional.empty();
     }
 
     /**

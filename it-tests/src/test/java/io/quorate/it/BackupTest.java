@@ -270,6 +270,7 @@ class BackupTest {
         groups.add(group);
         Backups.restore(backupOf("a"), group.folder(1));
         group.start(2, 3);
+        group.replica(2).found();
         join(group.at(2).submit("b"));
 
         group.start(1);
@@ -296,6 +297,7 @@ class BackupTest {
         done("salvage", file, "--data", group.folder(2), "--yes");
         done("restore", file, "--data", group.folder(1), group.folder(2), "--set-aside");
         group.start(1, 2);
+        group.replica(1).found();
         assertThat(group.commandsAt(1)).containsExactly("b");
     }
 

@@ -53,6 +53,7 @@ class DigestsTest {
         try (ReplicaGroup group =
                 new ReplicaGroup(folder, engine, "inmemory", UnaryOperator.identity())) {
             group.start(1, 2);
+            group.replica(1).found();
             join(group.at(1).submit("a"));
             group.start(3, oldVersion());
             join(group.at(1).submit("new"));
@@ -139,6 +140,7 @@ class DigestsTest {
         try (ReplicaGroup group = comparedOnRequest()) {
             group.start(1, state);
             group.start(2, new Hooked(() -> {}));
+            group.replica(1).found();
             join(group.replica(1).typed(state).submit("a"));
             join(group.replica(1).admin().digest());
 
@@ -153,6 +155,7 @@ class DigestsTest {
         try (ReplicaGroup group = comparedOnRequest()) {
             group.start(1, state);
             group.start(2, new Hooked(() -> {}));
+            group.replica(1).found();
             join(group.replica(1).typed(state).submit("a"));
             state.hook = release::join;
             group.replica(1).admin().digest();

@@ -149,6 +149,7 @@ class ElectionTest {
         voters(3);
         Replica first = startBeside(1, "100");
         Replica second = startBeside(2, "0");
+        first.found();
         expectElected();
         first.propose(Codec.LONG.encode(0L)).toCompletableFuture().join();
         for (Replica replica : List.of(first, second)) {

@@ -237,6 +237,7 @@ class ExistingDataTest {
             kind.create(group.database(2), "old");
             kind.create(group.database(3), "other");
             group.start(1, 2);
+            group.replica(1).found();
             group.submit(1, "a");
 
             group.start(3);

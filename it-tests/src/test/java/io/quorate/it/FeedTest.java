@@ -231,6 +231,7 @@ class FeedTest {
                         false,
                         database -> new Slow(database, opened.incrementAndGet() == 3))) {
             group.start(1, 2);
+            group.replica(1).found();
             group.submit(1, "a");
             group.start(3);
             Replica follower = group.replica(3);

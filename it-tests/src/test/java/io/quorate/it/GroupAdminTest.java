@@ -230,6 +230,7 @@ class GroupAdminTest {
     void leadershipMovesAndMistakesChangeNothing() throws Exception {
         try (ReplicaGroup group = group("raft", "thrift")) {
             group.start(1, 2);
+            group.replica(1).found();
             GroupAdmin admin = atFollower(group);
 
             // A new leader knows no successor until its followers have answered.

@@ -93,7 +93,7 @@ class GroupRepairTest {
         }
         IntStream.of(0, 1)
                 .forEach(group -> cluster.node(3).open(group, cluster.newJournal(3, group)));
-        cluster.node(3).remove(2);
+        cluster.node(3).destroy(2);
         cluster.stop(3);
         cluster.reopen(3);
         assertIntact();

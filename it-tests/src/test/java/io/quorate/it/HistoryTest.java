@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,12 +101,16 @@ class HistoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"raft, grpc", "paxos, thrift"})
-    void theFirstMemberOfAGrownGroupDoesNotBeginAgain(String engine, String transport)
+    @CsvSource({"raft, raft, grpc", "paxos, paxos, thrift", "raft, paxos, grpc"})
+    void theFirstMemberOfAGrownGroupDoesNotBeginAgain(String engine, String later, String transport)
             throws IOException {
+        AtomicReference<String> named = new AtomicReference<>(engine);
         try (ReplicaGroup group =
                 new ReplicaGroup(
-                        folder, engine, transport, builder -> builder.transport(transport))) {
+                        folder,
+                        engine,
+                        transport,
+                        builder -> builder.engine(named.get()).transport(transport))) {
             List<Member> first = group.members().subList(0, 1);
             group.startListing(1, first);
             join(group.at(1).submit("a"));
@@ -115,6 +120,7 @@ class HistoryTest {
             }
             group.stop(1);
             Folders.remove(group.folder(1));
+            named.set(later);
 
             group.startListing(1, first);
 

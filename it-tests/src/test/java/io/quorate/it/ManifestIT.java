@@ -54,6 +54,7 @@ class ManifestIT {
                 YamlNode.documentsOf(Files.readString(DEPLOY.resolve("docker/compose.yaml")))
                         .get(0);
         writeConfig(compose.text("configs", "quorate", "content"));
+        Files.createDirectory(Path.of(here("/var/lib/quorate-founded")));
         List<String> command = new ArrayList<>();
         command.add("/opt/quorate/bin/quorate");
         compose.list("services", "quorate-2", "command").forEach(word -> command.add(word.text()));

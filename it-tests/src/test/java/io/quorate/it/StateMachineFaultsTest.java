@@ -98,6 +98,7 @@ class StateMachineFaultsTest {
                         folder, engine, "inmemory", builder -> builder.engine(engine, settings))) {
             List<Count> states = List.of(new Count(), new Count(), new Count());
             IntStream.of(1, 2).forEach(id -> group.start(id, states.get(id - 1)));
+            group.replica(1).found();
             join(group.replica(1).submit(COMMAND));
             for (int id = 1; id <= 2; id++) {
                 Replica replica = group.replica(id);

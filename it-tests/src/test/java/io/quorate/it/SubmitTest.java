@@ -285,9 +285,10 @@ class SubmitTest {
     }
 
     @Test
-    void aNewGroupBeginsWithAMajority() throws IOException {
+    void aGroupThatBeganWithAMajorityTakesCommands() throws IOException {
         create(builder -> builder);
         group.start(1, 2);
+        group.replica(1).found();
 
         assertThat(join(group.at(1).submit("a"))).isEqualTo("1");
     }
@@ -296,6 +297,7 @@ class SubmitTest {
     void theFirstSubmitOfAnOlderGroupWaitsForEveryMember() throws Exception {
         create(builder -> builder.limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(1))));
         group.start(1, 2);
+        group.replica(1).found();
         int leader = group.leader();
         join(group.replica(leader).propose(Bytes.utf8("old"))).orElseThrow();
         assertThat(group.replica(leader).writeProblem()).as("before any submit").isEmpty();

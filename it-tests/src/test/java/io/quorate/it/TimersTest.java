@@ -72,6 +72,7 @@ class TimersTest {
         long before = System.currentTimeMillis();
         try (ReplicaGroup group = new ReplicaGroup(folder, "raft", "inmemory", b -> b)) {
             List.of(1, 2).forEach(id -> group.start(id, newHolds(id)));
+            group.replica(1).found();
             ProposalResult result;
             do {
                 result = join(group.replica(group.leader()).propose(Bytes.utf8("now")));

@@ -110,6 +110,7 @@ class ApplicationCommandsTest {
     void namesMembersThatCannotBeAskedAndALostMajority() throws Exception {
         Replica first = app.start(1, 3, "raft");
         app.start(2, app.builder(2, 3));
+        first.found();
         Application.add(first, 1);
 
         app.await(1, "cluster explain", "node 2 runs, but has no admin port open");

@@ -16,6 +16,7 @@ import io.quorate.api.support.TransferBudget;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -100,6 +101,11 @@ public final class DualTransport implements Transport {
     @Override
     public TransferBudget transfers() {
         return main.transfers();
+    }
+
+    @Override
+    public Optional<String> refusedStranger() {
+        return main.refusedStranger().or(second::refusedStranger);
     }
 
     @Override

@@ -50,11 +50,13 @@ final class Bootstrap {
      *
      * @param oldReleases the problem of each peer that runs a release without histories
      * @param hasUnknownCaller whether a node sends envelopes, and its hello is yet to come
+     * @param refusedStranger see {@link io.quorate.api.Transport#refusedStranger}
      */
     record Survey(
             List<Hello> hellos,
             List<Problem> oldReleases,
             boolean hasUnknownCaller,
+            Optional<String> refusedStranger,
             List<PeerLink> links) {
         boolean isOldRelease(NodeId node) {
             return oldReleases.stream().anyMatch(problem -> problem.node().equals(node));
@@ -77,7 +79,7 @@ final class Bootstrap {
     /** Whether the node is a quorum by itself. It then founds alone, and joins no history. */
     private final boolean decidesAlone;
 
-    /** 0 for a node that starts with a history. */
+    /** 0 for a node that starts with a history, unless it can begin further groups. */
     private final long listeningNanos;
 
     private volatile long startNanos;
@@ -106,7 +108,9 @@ final class Bootstrap {
                         && soleDecider.equals(Optional.of(self.node()));
         // The quarter leaves time for the caller's connection and handshake.
         this.listeningNanos =
-                store.history().isPresent() ? 0 : (reconnectMax.toNanos() + CALL_NANOS) * 5 / 4;
+                store.history().isPresent() && !store.hasManyGroups()
+                        ? 0
+                        : (reconnectMax.toNanos() + CALL_NANOS) * 5 / 4;
     }
 
     /** Notes that the transport has started. */
@@ -131,6 +135,7 @@ final class Bootstrap {
     void watchCallers(Survey survey, long now) {
         boolean isDoubted =
                 store.record().isWarned()
+                        || survey.refusedStranger().isPresent()
                         || survey.hellos().stream()
                                 .filter(hello -> hello.standing() instanceof Belongs)
                                 .anyMatch(hello -> historyOf(hello).knowsOtherwise(self));
@@ -369,7 +374,7 @@ final class Bootstrap {
         if (isRequested) {
             return isMajority;
         }
-        if (isWarnedAlone()) {
+        if (isWarnedAlone() || survey.refusedStranger().isPresent()) {
             return false;
         }
         boolean isWarned =
@@ -465,6 +470,12 @@ final class Bootstrap {
                     Kind.FOUNDERS_DIFFER,
                     "and node %s name different engines. If that node has data, start this one again while it is up; otherwise give both the same engine",
                     refusing.get());
+        }
+        if (survey.refusedStranger().isPresent()) {
+            return waiting(
+                    Kind.MEMBER_LIST,
+                    "is called by a node that its list lacks, and that may have the group's data (%s)",
+                    survey.refusedStranger().get());
         }
         if (store.hasManyGroups() && !store.record().isWarned()) {
             return Optional.empty();

@@ -143,6 +143,7 @@ final class HistoryHandshake {
                 hellos,
                 old,
                 hasUnknownCaller,
+                transport.refusedStranger(),
                 transport.links().stream().filter(link -> peers.contains(link.peer())).toList());
     }
 

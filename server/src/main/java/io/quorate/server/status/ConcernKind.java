@@ -37,6 +37,8 @@ public enum ConcernKind {
     QUOTA,
     /** The check of the disk has hung or failed for a minute. */
     DISK_CHECK,
+    /** All users of the machine may enter the node's folder. */
+    OPEN_FOLDER,
     /** The replicas' states differ, and no majority shows which is right. */
     STATES_DIFFER,
     /** The node has no data, and cannot found a cluster yet. */

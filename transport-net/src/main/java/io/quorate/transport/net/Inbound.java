@@ -7,6 +7,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.Handshake;
 import io.quorate.api.NodeId;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +40,10 @@ public final class Inbound {
     private final Function<NodeId, @Nullable Link> links;
     private final CallingNodes callers;
     private final Map<NodeId, String> refusals = new ConcurrentHashMap<>();
+
+    private record Refused(String why, long atNanos) {}
+
+    private volatile @Nullable Refused lastStranger;
 
     Inbound(LocalNode local, Listeners listeners, Function<NodeId, @Nullable Link> links) {
         this.local = local;
@@ -159,10 +164,22 @@ public final class Inbound {
                         .map(ConsensusError::message);
         if (refusal.isPresent()) {
             reportRefusal(from, refusal.get());
+            if (links.apply(from) == null
+                    && theirs.handshake().cluster().equals(local.handshake().cluster())) {
+                lastStranger =
+                        new Refused("node " + from + ": " + refusal.get(), System.nanoTime());
+            }
         } else {
             refusals.remove(from);
         }
         return refusal;
+    }
+
+    /** See {@link io.quorate.api.Transport#refusedStranger}. */
+    Optional<String> strangerRefusedWithin(Duration time) {
+        return Optional.ofNullable(lastStranger)
+                .filter(last -> System.nanoTime() - last.atNanos < time.toNanos())
+                .map(Refused::why);
     }
 
     /** Logs a refusal once for each node and reason. */

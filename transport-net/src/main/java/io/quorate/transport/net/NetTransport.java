@@ -199,6 +199,11 @@ public final class NetTransport implements Transport {
     }
 
     @Override
+    public Optional<String> refusedStranger() {
+        return inbound.strangerRefusedWithin(reconnectMax().multipliedBy(2));
+    }
+
+    @Override
     public Duration reconnectMax() {
         return Duration.ofNanos(local.settings().reconnectMaxNanos());
     }
