@@ -146,6 +146,7 @@ class BackupTest {
         assertThat(group.folder(2)).doesNotExist();
         done(recover, "--yes");
         group.start(1, 2);
+        group.replica(1).found();
         assertThat(join(group.at(2).submit("order-1", "c"))).isEqualTo("3");
         group.start(3);
         assertThat(group.commandsAt(3)).containsExactly("a", "b", "c");
@@ -217,6 +218,7 @@ class BackupTest {
         awaitConcern(group, 3, "the nodes [1] still run with other data");
         group.stop(1);
         assertThatThrownBy(() -> join(current)).hasCauseInstanceOf(ConsensusException.class);
+        group.replica(2).found();
         assertThat(directory.resolve("no.backup")).doesNotExist();
         assertThat(join(group.at(2).submit("b"))).isEqualTo("2");
 
