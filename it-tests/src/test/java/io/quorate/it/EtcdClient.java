@@ -14,6 +14,8 @@ import io.grpc.TlsChannelCredentials;
 import io.quorate.kv.etcd.service.EtcdMethod;
 import io.quorate.kv.etcd.v3.CompactionRequest;
 import io.quorate.kv.etcd.v3.CompactionResponse;
+import io.quorate.kv.etcd.v3.DeleteRangeRequest;
+import io.quorate.kv.etcd.v3.DeleteRangeResponse;
 import io.quorate.kv.etcd.v3.LeaseGrantRequest;
 import io.quorate.kv.etcd.v3.LeaseGrantResponse;
 import io.quorate.kv.etcd.v3.LeaseRevokeRequest;
@@ -99,6 +101,13 @@ record EtcdClient(ManagedChannel channel, Metadata headers) {
                         PutResponse.getDefaultInstance())
                 .getHeader()
                 .getRevision();
+    }
+
+    void delete(String key) {
+        call(
+                "KV/DeleteRange",
+                DeleteRangeRequest.newBuilder().setKey(bytes(key)),
+                DeleteRangeResponse.getDefaultInstance());
     }
 
     RangeResponse from(String key) {

@@ -41,6 +41,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code quorate migrate etcd}, with another cluster in the place of etcd. */
 @Tag("slow")
@@ -216,12 +218,31 @@ class EtcdMigrationTest {
     void laterChangesAreLeftOutAndTheirRevisionsAreNotUsedAgain() throws Exception {
         EtcdClient from = startSource();
         List<KeyValue> before = from.from("\0").getKvsList();
-        migrate(page -> from.put("k99", "later"));
+        assertThat(migrate(page -> from.put("k99", "later")).isComplete()).isFalse();
         assertThat(warnings).singleElement().asString().contains("are not copied");
         RangeResponse copied = target.client(0).from("\0");
         assertThat(copied.getKvsList()).isEqualTo(before);
         assertThat(copied.getHeader().getRevision())
                 .isGreaterThan(from.from("z").getHeader().getRevision());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"revoke, true", "k7, false", "k8, false"})
+    void onlyKeysOfLeasesThatEndMayGoDuringTheCopy(String change, boolean isComplete)
+            throws Exception {
+        EtcdClient from = startSource();
+        long lease = from.grant();
+        from.put("k7", "leased", lease);
+        MigrationResult result =
+                migrate(
+                        page -> {
+                            if (page == 1 && change.equals("revoke")) {
+                                from.revoke(lease);
+                            } else if (page == 1) {
+                                from.delete(change);
+                            }
+                        });
+        assertThat(result.isComplete()).isEqualTo(isComplete);
     }
 
     @Test

@@ -4,7 +4,9 @@ import io.quorate.kv.etcd.store.StoreImport;
 import io.quorate.kv.etcd.v3.KeyValue;
 import io.quorate.kv.etcd.v3.LeaseTimeToLiveResponse;
 import io.quorate.kv.migration.MigrationTarget;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** One attempt to copy a {@link Source}: passes its keys and leases on, and counts them. */
 final class Copy {
@@ -13,6 +15,7 @@ final class Copy {
     private final MigrationTarget target;
     private final long total;
     private final OversizedKeys oversized;
+    private final Map<Long, Long> keysByLease = new HashMap<>();
     private long keys;
     private long bytes;
     private int leases;
@@ -27,6 +30,9 @@ final class Copy {
     void addKeys(List<KeyValue> page) {
         page.forEach(oversized::check);
         store.addKeys(page);
+        for (KeyValue key : page) {
+            keysByLease.merge(key.getLease(), 1L, Long::sum);
+        }
         keys += page.size();
         bytes +=
                 page.stream()
@@ -46,6 +52,11 @@ final class Copy {
 
     long keys() {
         return keys;
+    }
+
+    /** The number of keys of each lease; 0 stands for no lease. */
+    Map<Long, Long> keysByLease() {
+        return Map.copyOf(keysByLease);
     }
 
     long bytes() {

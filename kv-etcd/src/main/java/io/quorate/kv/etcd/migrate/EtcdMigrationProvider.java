@@ -28,7 +28,7 @@ public final class EtcdMigrationProvider implements MigrationProvider {
     @Override
     public List<String> details() {
         return List.of(
-                "The copy is of one revision. Stop the writers first: later changes are not copied. Keys keep their revisions, and the cluster continues above the source's revision. --from may list several members, separated by commas.",
+                "The copy is of one revision. Stop the writers first: the exit code is 1 if the source is written meanwhile, except by leases that end. Keys keep their revisions, and the cluster continues above the source's revision. --from may list several members, separated by commas.",
                 "--from may also name a file of 'etcdctl snapshot save', or member/snap/db of a stopped etcd. It is checked before the cluster is changed.",
                 "Without --replace, the cluster must have no keys or leases of etcd's API. It refuses that API during the copy. If the command is killed, repeat it.");
     }

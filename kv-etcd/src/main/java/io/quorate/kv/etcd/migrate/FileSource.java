@@ -138,6 +138,12 @@ final class FileSource implements Source {
                 });
     }
 
+    /** A file that changes fails {@link #present}. */
+    @Override
+    public boolean isWrittenSince(Copy copy, State copied, State later) {
+        return false;
+    }
+
     /** etcd records the time that is left only if it makes checkpoints of leases. */
     private static LeaseTimeToLiveResponse timeToLive(LeaseRecord lease) {
         return LeaseTimeToLiveResponse.newBuilder()

@@ -121,9 +121,12 @@ final class Migration {
         StoreImport store = StoreImport.begin(this::call);
         Copy copy = new Copy(store, target, present.keys());
         long newest;
+        boolean isWritten;
         try {
             source.addTo(copy, present);
-            newest = source.present().revision();
+            Source.State later = source.present();
+            newest = later.revision();
+            isWritten = source.isWrittenSince(copy, present, later);
         } catch (SourceException | EtcdException | InterruptedException e) {
             store.abort();
             if (e instanceof SourceException failed && failed.isCompacted()) {
@@ -137,7 +140,7 @@ final class Migration {
         } catch (RuntimeException e) {
             throw afterClusterFailure(e, store, copy);
         }
-        if (newest > revision) {
+        if (isWritten) {
             target.warn(
                     "the source is still being written: its revisions %d to %d are not copied; stop its writers, and repeat the command with %s"
                             .formatted(revision + 1, newest, EtcdMigrationProvider.REPLACE));
@@ -145,7 +148,7 @@ final class Migration {
         copy.oversized().warn(target);
         // The store starts above the source's newest revision, so that it never reuses a revision
         // that a client has seen.
-        return Optional.of(result(copy, revision, newest, store.finish(newest)));
+        return Optional.of(result(copy, revision, newest, store.finish(newest), isWritten));
     }
 
     private RuntimeException afterClusterFailure(RuntimeException e, StoreImport store, Copy copy) {
@@ -163,8 +166,9 @@ final class Migration {
         return e;
     }
 
-    private static MigrationResult result(Copy copy, long copied, long newest, long revision) {
-        Map<String, Long> fields = new LinkedHashMap<>();
+    private static MigrationResult result(
+            Copy copy, long copied, long newest, long revision, boolean isWritten) {
+        Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("keys", copy.keys());
         fields.put("leases", (long) copy.leases());
         fields.put("bytes", copy.bytes());
@@ -172,6 +176,7 @@ final class Migration {
         fields.put("sourceRevision", newest);
         fields.put("revision", revision);
         fields.put("oversizedKeys", copy.oversized().count());
+        fields.put("sourceWritten", isWritten);
         return new MigrationResult(
                 "copied %s and %s as of revision %d; the cluster is at revision %d"
                         .formatted(
@@ -180,7 +185,7 @@ final class Migration {
                                 copied,
                                 revision),
                 fields,
-                true);
+                !isWritten);
     }
 
     private static String count(long number, String noun) {

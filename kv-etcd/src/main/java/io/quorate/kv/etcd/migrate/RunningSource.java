@@ -8,8 +8,10 @@ import io.quorate.kv.etcd.v3.RangeResponse;
 import io.quorate.kv.migration.MigrationSource;
 import io.quorate.kv.migration.SourceUsers;
 import io.quorate.kv.protocol.KvTls;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** An etcd cluster, which is read in pages at one revision. */
@@ -17,6 +19,7 @@ final class RunningSource implements Source {
 
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
 
+    private static final long NO_LEASE = 0;
     private static final int LEASES_AT_ONCE = 128;
 
     /**
@@ -76,19 +79,70 @@ final class RunningSource implements Source {
     @Override
     public void addTo(Copy copy, State state) throws InterruptedException {
         askedLeases.clear();
-        pageKeys = PAGE_KEYS_FIRST;
         addLeases(copy, client.leases());
+        readPages(
+                state.revision(),
+                page -> {
+                    if (copy.keys() + page.getCount() != state.keys()) {
+                        throw client.replaced(
+                                "revision " + state.revision() + " has other keys than before");
+                    }
+                    addLeases(copy, unaskedLeases(page.getKvsList()));
+                    copy.addKeys(page.getKvsList());
+                    return true;
+                });
+    }
+
+    /**
+     * Reads the source a second time if its revision has moved, up to the first key that is new.
+     */
+    @Override
+    public boolean isWrittenSince(Copy copy, State copied, State later)
+            throws InterruptedException {
+        if (later.revision() == copied.revision()) {
+            return false;
+        }
+        Map<Long, Long> deleted = new HashMap<>(copy.keysByLease());
+        boolean hasOnlyOldKeys =
+                readPages(
+                        later.revision(),
+                        page -> {
+                            for (KeyValue key : page.getKvsList()) {
+                                if (key.getModRevision() > copied.revision()) {
+                                    return false;
+                                }
+                                deleted.merge(key.getLease(), -1L, Long::sum);
+                            }
+                            return true;
+                        });
+        deleted.values().removeIf(keys -> keys == 0);
+        if (!hasOnlyOldKeys || deleted.containsKey(NO_LEASE)) {
+            return true;
+        }
+        for (long lease : deleted.keySet()) {
+            if (hasLease(lease)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private interface PageVisitor {
+        /** Returns false to end the reading. */
+        boolean visit(RangeResponse page) throws InterruptedException;
+    }
+
+    /** Reads all keys of a revision. Returns false once the visitor has. */
+    private boolean readPages(long revision, PageVisitor visitor) throws InterruptedException {
+        pageKeys = PAGE_KEYS_FIRST;
         ByteString from = ALL;
         while (true) {
-            RangeResponse page = readPage(from, state.revision());
-            if (copy.keys() + page.getCount() != state.keys()) {
-                throw client.replaced(
-                        "revision " + state.revision() + " has other keys than before");
+            RangeResponse page = readPage(from, revision);
+            if (!visitor.visit(page)) {
+                return false;
             }
-            addLeases(copy, unaskedLeases(page.getKvsList()));
-            copy.addKeys(page.getKvsList());
             if (!page.getMore()) {
-                return;
+                return true;
             }
             from = page.getKvs(page.getKvsCount() - 1).getKey().concat(ALL);
             long fitting = pageKeys * PAGE_BYTES / page.getSerializedSize();
@@ -121,7 +175,7 @@ final class RunningSource implements Source {
     private List<Long> unaskedLeases(List<KeyValue> page) {
         return page.stream()
                 .map(KeyValue::getLease)
-                .filter(lease -> lease != 0 && !askedLeases.contains(lease))
+                .filter(lease -> lease != NO_LEASE && !askedLeases.contains(lease))
                 .distinct()
                 .toList();
     }

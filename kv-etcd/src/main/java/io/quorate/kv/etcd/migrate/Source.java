@@ -25,6 +25,12 @@ interface Source extends AutoCloseable {
     /** Adds all leases and the keys of a state, each lease before its keys. */
     void addTo(Copy copy, State state) throws InterruptedException;
 
+    /**
+     * Whether a later state differs from a finished copy by more than the keys of leases that have
+     * ended. Those leases end in the copy too.
+     */
+    boolean isWrittenSince(Copy copy, State copied, State later) throws InterruptedException;
+
     @Override
     void close();
 }

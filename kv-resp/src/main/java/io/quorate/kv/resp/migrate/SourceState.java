@@ -111,11 +111,12 @@ record SourceState(Map<String, String> fields) {
     }
 
     /**
-     * Whether it is known to have taken writes since an earlier state. A save resets their count.
+     * Whether it may have taken writes since an earlier state. A save resets their count, and so
+     * hides whether there were any.
      */
     boolean wasWrittenSince(SourceState earlier) {
         String changes = "rdb_changes_since_last_save";
         boolean hasSaved = !text("rdb_last_save_time").equals(earlier.text("rdb_last_save_time"));
-        return hasSaved ? number(changes) > 0 : number(changes) > earlier.number(changes);
+        return hasSaved || number(changes) > earlier.number(changes);
     }
 }

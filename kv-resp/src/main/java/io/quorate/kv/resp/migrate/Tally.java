@@ -129,7 +129,7 @@ final class Tally {
     void sourceWasWritten() {
         wasSourceWritten = true;
         target.warn(
-                "the source is still being written, so the copy may lack writes: stop its writers, and repeat the command with "
+                "the source is still being written, or has saved to disk meanwhile, which hides its writes, so the copy may lack writes: stop its writers, and repeat the command with "
                         + RespMigrationProvider.REPLACE
                         + " and "
                         + RespMigrationProvider.DELETE_EXTRA);

@@ -151,10 +151,11 @@ class SourceChecksTest implements MigrationTarget {
                 .hasMessageContainingAll(problem, "the copy is unfinished");
     }
 
-    @Test
-    void warnsOfWritesDuringTheCopy() {
+    @ParameterizedTest
+    @ValueSource(strings = {"rdb_changes_since_last_save:1", "rdb_last_save_time:7"})
+    void failsAfterWritesDuringTheCopyOrASaveThatHidesThem(String info) {
         source.ask("set", "k", "v");
-        at("DUMP", "rdb_changes_since_last_save:1", false);
+        at("DUMP", info, false);
 
         MigrationResult result = migrate();
         assertThat(result.fields().get("sourceWritten")).isEqualTo(true);
