@@ -15,9 +15,11 @@ import io.quorate.testing.s3.S3Server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -105,6 +107,39 @@ class ScheduledBackupTest {
             assertThat(join(group.at(2).submit("order-1", "a"))).isEqualTo("1");
             assertThat(group.commandsAt(3)).containsExactly("a", "b", "c");
         }
+    }
+
+    @Test
+    void commandsWaitWhileTheFolderIsUnmountedAlsoThroughARestart() throws Exception {
+        Path store = directory.resolve("backups");
+        Path disk = directory.resolve("disk");
+        try (ReplicaGroup group =
+                new ReplicaGroup(
+                        directory.resolve("old"),
+                        "raft",
+                        "inmemory",
+                        builder -> builder.backups(settings("folder", store)))) {
+            group.start(1, 2, 3);
+            join(group.at(1).submit("a"));
+            IntStream.of(1, 2, 3).forEach(id -> awaitBackup(group.replica(id)));
+            IntStream.of(1, 2, 3).forEach(group::stop);
+            Files.move(store, disk);
+            Files.createDirectory(store);
+
+            group.start(1, 2, 3);
+            join(group.at(1).submit("b"));
+            for (int id = 1; id <= 3; id++) {
+                Replica replica = group.replica(id);
+                await("a concern", () -> replica.concerns().toString().contains("mount its disk"));
+            }
+            assertThat(store).isEmptyDirectory();
+
+            Files.move(disk, store, StandardCopyOption.ATOMIC_MOVE);
+            awaitBackup(group.replica(group.leader()));
+        }
+        done("backup", "verify", store, "--identity", key, "--max-age=1h");
+        assertThat(cluster("backup", "list", store, "--identity", key).out())
+                .containsOnlyOnce("restorable from");
     }
 
     @Test

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 /** The threads of a node's backups. Snapshots take turns on one, which holds up no log. */
 final class BackupThreads implements BackupScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(BackupThreads.class);
-    private static final String SPOOLS = "backup-spool";
+    static final String SPOOLS = "backup-spool";
     private static final long CLOSE_SECONDS = 3;
 
     private final Path spools;

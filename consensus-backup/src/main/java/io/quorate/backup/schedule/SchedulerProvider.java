@@ -6,6 +6,7 @@ import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
 import io.quorate.backup.archive.Recipients;
+import io.quorate.backup.store.ObjectStore;
 import io.quorate.backup.store.ObjectStores;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSchedulerProvider;
@@ -81,8 +82,12 @@ public final class SchedulerProvider implements BackupSchedulerProvider {
     @Override
     public BackupScheduler open(NodeId self, Path folder, Settings settings) {
         BackupSettings checked = BackupSettings.of(settings);
-        if (!ObjectStores.isUrl(checked.location())
-                && absolute(Path.of(checked.location())).startsWith(absolute(folder))) {
+        if (ObjectStores.isUrl(checked.location())) {
+            ObjectStore store = new ObjectStores().open(checked.location(), valuesOf(settings));
+            return new BackupThreads(self, folder, checked, store);
+        }
+        Path root = Path.of(checked.location());
+        if (absolute(root).startsWith(absolute(folder))) {
             throw new ConsensusError.Invalid(
                             "the folder for backups, %s, lies in the node's own, and would be lost with it"
                                     .formatted(checked.location()))
@@ -92,7 +97,7 @@ public final class SchedulerProvider implements BackupSchedulerProvider {
                 self,
                 folder,
                 checked,
-                new ObjectStores().open(checked.location(), valuesOf(settings)));
+                new MarkedFolder(root, folder.resolve(BackupThreads.SPOOLS)));
     }
 
     private static Path absolute(Path path) {

@@ -6,7 +6,7 @@
  *
  * <ul>
  *   <li>Setup: {@link SchedulerProvider}, {@code BackupSettings}, and the threads of the {@code
- *       BackupThreads}, with {@code LogThreads}.
+ *       BackupThreads}, with {@code LogThreads}. A {@code MarkedFolder} refuses an unmounted disk.
  *   <li>Removed replicas: {@code LeftSpools} uploads their commands to where a {@code SpoolLabel}
  *       says.
  *   <li>Limits: {@code SpoolSpace} for the local disk, {@code BatchMemory} for the heap, and {@code
