@@ -118,8 +118,11 @@ class ReleasedDataTest {
     @MethodSource(RECORDED)
     @Tag("slow")
     void aBackupFileRestores(Release release) throws IOException {
+        // A file of 0.6.0 or earlier has only the namespace default.
         try (PortableCluster cluster =
-                restored(unpack(release, "server/manual.backup").toString())) {
+                restored(
+                        unpack(release, "server/manual.backup").toString(),
+                        "--without=shop,solo")) {
             RecordedServer.check(cluster, "default");
         }
     }

@@ -70,8 +70,7 @@ public final class ArchivedCluster {
         }
         return saved -> {
             Archive archive = archives.placeOf(saved);
-            boolean hasServed = saved.getReady() && saved.getGroup() > catalog.getRestoredGroups();
-            return hasServed || hasSnapshotBy(archive, point)
+            return NamespaceState.hasServed(saved, catalog) || hasSnapshotBy(archive, point)
                     ? Optional.of(rebuild(archive, point))
                     : Optional.empty();
         };
@@ -168,6 +167,6 @@ public final class ArchivedCluster {
                         .map(Heartbeat::engine)
                         .orElse(result.snapshot().engine());
         return new NamespaceState(
-                BackupInput.open(file, err), true, engine, Reach.of(archive, result, point));
+                BackupInput.verified(file, err), true, engine, Reach.of(archive, result, point));
     }
 }

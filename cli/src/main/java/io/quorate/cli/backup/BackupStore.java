@@ -79,11 +79,18 @@ public record BackupStore(String location, ObjectStore store) implements AutoClo
                         : id.cluster().equals(name));
     }
 
+    /** The archives of further namespaces, among those that {@code name} selects. */
+    public List<Archive> furtherArchives(String name) throws IOException {
+        return ArchiveId.allIn(store).stream()
+                .filter(id -> isNamed(id, name) && NamespaceArchive.of(id).isPresent())
+                .map(id -> new Archive(store, id))
+                .toList();
+    }
+
     /** The further namespaces that have backups, among those that {@code name} selects. */
     public List<String> namespaces(String name) throws IOException {
-        return ArchiveId.allIn(store).stream()
-                .filter(id -> isNamed(id, name))
-                .flatMap(id -> NamespaceArchive.of(id).stream())
+        return furtherArchives(name).stream()
+                .flatMap(archive -> NamespaceArchive.of(archive.id()).stream())
                 .map(NamespaceArchive::name)
                 .distinct()
                 .sorted()

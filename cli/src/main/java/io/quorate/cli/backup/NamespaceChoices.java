@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
@@ -36,25 +37,66 @@ public final class NamespaceChoices {
     /**
      * @param backup that of {@code default}
      * @param others for the namespaces that no option names
+     * @param open opens the file of {@code --with}
      */
-    public NamespaceState.Source before(NamespaceState.Source others, BackupFile backup)
-            throws IOException {
-        if (!files.isEmpty() || !leftOut.isEmpty()) {
-            validate(
-                    CatalogInBackup.read(backup).getNamespacesList().stream()
-                            .map(Namespace::getName)
-                            .toList());
-        }
+    public NamespaceState.Source before(
+            NamespaceState.Source others, BackupFile backup, Opener open) throws IOException {
+        validate(backup);
         return saved -> {
             Path file = files.get(saved.getName());
             if (file != null) {
-                return Optional.of(NamespaceState.inFile(file));
+                BackupInput input = open.read(file);
+                return Optional.of(
+                        NamespaceState.of(
+                                input.further().isEmpty()
+                                        ? input.first()
+                                        : input.stateOf(saved.getName())));
             }
             return leftOut.contains(saved.getName()) ? Optional.empty() : find(others, saved);
         };
     }
 
-    private void validate(List<String> saved) {
+    /** Reads a backup file. */
+    public interface Opener {
+        BackupInput read(Path file) throws IOException;
+    }
+
+    /**
+     * Refuses a restore that would leave a namespace without its data, unless {@code --without}
+     * names it.
+     *
+     * @param backup that of {@code default}
+     * @param available the namespaces whose states the restore has
+     * @param problem says why the others cannot be restored, and ends with a way out
+     */
+    public void requireWhole(BackupFile backup, Set<String> available, String problem)
+            throws IOException {
+        validate(backup);
+        List<String> lacking = new ArrayList<>(ServerBackups.furtherNamespaces(backup));
+        lacking.removeIf(
+                name ->
+                        available.contains(name)
+                                || files.containsKey(name)
+                                || leftOut.contains(name));
+        if (!lacking.isEmpty()) {
+            throw new IOException(
+                    "the saved cluster had further namespaces: %s. No node was written, since %s; to go without their data, add %s %s"
+                            .formatted(
+                                    String.join(", ", lacking),
+                                    problem,
+                                    WITHOUT,
+                                    String.join(",", lacking)));
+        }
+    }
+
+    private void validate(BackupFile backup) throws IOException {
+        if (files.isEmpty() && leftOut.isEmpty()) {
+            return;
+        }
+        List<String> saved =
+                CatalogInBackup.read(backup).getNamespacesList().stream()
+                        .map(Namespace::getName)
+                        .toList();
         for (String name : Iterables.concat(files.keySet(), leftOut)) {
             if (!saved.contains(name)) {
                 throw new UsageException(

@@ -1,6 +1,7 @@
 package io.quorate.cli.backup;
 
 import io.quorate.admin.v1.Namespace;
+import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.backup.restore.Reach;
 import io.quorate.runtime.backup.BackupFile;
 import java.io.IOException;
@@ -21,9 +22,20 @@ public record NamespaceState(BackupFile backup, boolean isTemporary, String engi
     }
 
     public static NamespaceState inFile(Path file) throws IOException {
-        BackupFile backup = ServerBackups.checked(BackupFile.open(file, done -> {}));
+        return of(BackupFile.open(file, done -> {}));
+    }
+
+    static NamespaceState of(BackupFile backup) throws IOException {
+        ServerBackups.checked(backup);
         return new NamespaceState(
                 backup, false, backup.info().engine(), Reach.ofFile(backup.info()));
+    }
+
+    /** Whether a namespace of a saved catalog has had data in that cluster. */
+    static boolean hasServed(Namespace saved, NamespaceCatalog catalog) {
+        return saved.getReady()
+                && !saved.getEnding()
+                && saved.getGroup() > catalog.getRestoredGroups();
     }
 
     public long position() {

@@ -70,9 +70,12 @@ public final class OpenArchive implements AutoCloseable {
                 NamespaceArchive.of(reader.archive().id())
                         .map(each -> "namespace " + each.name())
                         .orElse("the cluster");
-        Reach.of(reader.archive(), result, point)
-                .warning(subject, point)
-                .ifPresent(progress::onDamage);
+        Reach reach = Reach.of(reader.archive(), result, point);
+        if (reach.verdict() == Reach.Verdict.LOST) {
+            progress.onDamage(
+                    "%s was written after its backups end at %s; those writes are lost"
+                            .formatted(subject, reach.until()));
+        }
         return result;
     }
 

@@ -32,11 +32,7 @@ public record RestoreReport(RestorePlan plan) {
     public static String text(Reach reach) {
         return "reaches "
                 + reach.until()
-                + switch (reach.verdict()) {
-                    case COMPLETE -> "";
-                    case UNKNOWN -> ", and may lack later writes";
-                    case LOST -> ", and LACKS later writes";
-                };
+                + (reach.verdict() == Reach.Verdict.LOST ? ", and LACKS later writes" : "");
     }
 
     public List<Json> json() {

@@ -1,5 +1,7 @@
 package io.quorate.cli.backup;
 
+import io.quorate.admin.v1.Namespace;
+import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupSource;
@@ -34,6 +36,15 @@ public final class ServerBackups {
             throw new IOException(backup.path() + " cannot be restored: " + e.getMessage(), e);
         }
         return backup;
+    }
+
+    /** The further namespaces that had data when this backup of {@code default} was taken. */
+    public static List<String> furtherNamespaces(BackupFile backup) throws IOException {
+        NamespaceCatalog catalog = CatalogInBackup.read(backup);
+        return catalog.getNamespacesList().stream()
+                .filter(saved -> NamespaceState.hasServed(saved, catalog))
+                .map(Namespace::getName)
+                .toList();
     }
 
     /** Writes the newest state in the files of stopped nodes to a new file. */

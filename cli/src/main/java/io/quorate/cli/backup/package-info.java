@@ -11,7 +11,7 @@
  *       restore, {@link ArchivedCluster}, {@link NamespaceChoices}, {@link NamespaceState}, {@link
  *       RestorePlan}, {@link RestoreReport}.
  *   <li>Building a state: {@link ServerBackups}, {@link ScratchState}, {@link ScratchFolder}.
- *   <li>After a lost quorum: {@link FolderRecovery}.
+ *   <li>After a lost quorum: {@link ClusterSalvage}, {@link FolderRecovery}.
  * </ul>
  */
 @NullMarked

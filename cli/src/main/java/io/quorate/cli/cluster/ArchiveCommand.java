@@ -62,6 +62,11 @@ abstract class ArchiveCommand extends BaseCommand {
         return parent.endpoints().namespace();
     }
 
+    /** Whether the command was given one namespace, also {@code default}, or one group. */
+    final boolean isNarrowed() {
+        return parent.endpoints().isNarrowed();
+    }
+
     final OptionalInt group() {
         return parent.endpoints().group();
     }

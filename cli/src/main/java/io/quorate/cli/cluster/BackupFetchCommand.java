@@ -1,20 +1,28 @@
 package io.quorate.cli.cluster;
 
+import com.google.common.collect.Maps;
 import io.quorate.admin.json.Json;
-import io.quorate.backup.restore.StateRestore;
+import io.quorate.admin.v1.Namespace;
 import io.quorate.cli.backup.ArchiveOptions;
+import io.quorate.cli.backup.ArchivedCluster;
 import io.quorate.cli.backup.BackupOutput;
 import io.quorate.cli.backup.BackupStore;
-import io.quorate.cli.backup.OpenArchive;
+import io.quorate.cli.backup.NamespaceState;
 import io.quorate.cli.backup.RestorePointConverter;
+import io.quorate.cli.backup.ScratchFolder;
 import io.quorate.cli.command.ExitCode;
-import io.quorate.runtime.backup.BackupOrigin;
+import io.quorate.runtime.backup.BackupFile;
+import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.RestorePoint;
+import io.quorate.server.catalog.CatalogInBackup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -23,7 +31,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "fetch",
         description = {
-            "Rebuilds one state from scheduled backups, and writes it as an unencrypted backup file.",
+            "Rebuilds the state at one point from scheduled backups, and writes it as an unencrypted backup file.",
+            "The file has all namespaces, unless --namespace names one. If the backups of any end before the time in --at, the command fails.",
             "'quorate cluster restore' takes that file on each machine, so only this one needs the secret key and the store."
         },
         footer = {
@@ -54,32 +63,57 @@ final class BackupFetchCommand extends ArchiveCommand {
     public Integer call() throws IOException {
         String location = words.size() > 1 ? words.get(0) : null;
         Path file = Path.of(words.get(words.size() - 1));
-        StateRestore.Result result;
-        List<String> leftOut;
         try (BackupStore store = store(location);
                 BackupOutput output = new BackupOutput(file, out());
-                OpenArchive open = options.open(archiveIn(store, location), err())) {
-            leftOut = namespacesBeside(store, open.reader().archive());
-            result = open.save(point, output);
+                ScratchFolder scratch = new ScratchFolder(options.scratch())) {
+            ArchivedCluster cluster =
+                    new ArchivedCluster(
+                            archiveIn(store, location), point, options, scratch.path(), err());
+            BackupFile first = cluster.backup();
+            Map<String, BackupFile> further = new TreeMap<>();
+            List<String> leftOut = new ArrayList<>();
+            if (!first.info().isApplication() && !isNarrowed()) {
+                NamespaceState.Source source = cluster.namespaces();
+                for (Namespace saved : CatalogInBackup.read(first).getNamespacesList()) {
+                    Optional<NamespaceState> state = find(source, saved);
+                    if (state.isPresent()) {
+                        further.put(saved.getName(), state.get().backup());
+                    } else {
+                        leftOut.add(saved.getName());
+                    }
+                }
+            }
+            output.writeAll(first, further);
+            print(file, first.info(), Maps.transformValues(further, BackupFile::info), leftOut);
         }
-        BackupOrigin origin = result.snapshot().origin();
-        Json json =
-                new Json()
-                        .put("file", file)
-                        .put("cluster", origin.cluster())
-                        .put("position", result.position())
-                        .put("timeMillis", result.timeMillis())
-                        .put("application", origin.isApplication())
-                        .put("leftOut", leftOut);
-        String text =
-                "saved %s as of position %s, of %s, in %s"
-                        .formatted(
-                                BackupText.subject(origin.cluster().name(), namespace()),
-                                result.position(),
-                                Instant.ofEpochMilli(result.timeMillis()),
-                                file);
-        (BackupOutput.isPipe(file) ? err() : out()).println(json() ? json : text);
-        ClusterBackupCommand.warnOfLack(err(), leftOut);
         return ExitCode.DONE;
+    }
+
+    private static Optional<NamespaceState> find(NamespaceState.Source source, Namespace saved)
+            throws IOException {
+        try {
+            return saved.getEnding() ? Optional.empty() : source.find(saved);
+        } catch (IOException e) {
+            throw new IOException(
+                    "namespace %s: %s%nNo file was written. To fetch the others, add --namespace for each, and for default"
+                            .formatted(saved.getName(), e.getMessage()),
+                    e);
+        }
+    }
+
+    private void print(
+            Path file, BackupInfo info, Map<String, BackupInfo> further, List<String> leftOut) {
+        Json json =
+                ClusterBackupCommand.addFurther(
+                        ClusterBackupCommand.json(file, info), further, leftOut);
+        String text =
+                "saved %s as of position %s, of %s, in %s%s"
+                        .formatted(
+                                BackupText.subject(info.cluster(), namespace()),
+                                info.position(),
+                                Instant.ofEpochMilli(info.timeMillis()),
+                                file,
+                                BackupText.further(further, leftOut));
+        (BackupOutput.isPipe(file) ? err() : out()).println(json() ? json : text);
     }
 }

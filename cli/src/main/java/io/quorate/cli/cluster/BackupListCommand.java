@@ -16,6 +16,7 @@ import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.Warning;
 import io.quorate.runtime.backup.RestorePoint;
+import io.quorate.server.backup.NamespaceArchive;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,8 +33,9 @@ import picocli.CommandLine.Parameters;
         name = "list",
         description = {
             "Lists what scheduled backups can restore: ranges of time and positions, and snapshots.",
+            "It covers every namespace, unless --namespace names one. A position in --since or --until holds only for default, or the one --namespace.",
             "With the secret key, it also lists the destructive commands, such as FLUSHALL, also those that were refused."
-                    + " To undo one, restore --at the position before it."
+                    + " To undo one, restore --at the position before it; in a further namespace, use 'quorate namespace create --from'."
         },
         footer = {
             "  quorate cluster backup list --config quorate.toml --identity backup.key",
@@ -42,6 +44,8 @@ import picocli.CommandLine.Parameters;
             "  quorate cluster backup list backups --identity backup.key --commands --since 2027-01-31T14:05:00Z --until 2027-01-31T14:06:00Z"
         })
 final class BackupListCommand extends ArchiveCommand {
+    private static final RestorePoint BEGINNING = new RestorePoint.Position(0);
+
     @Parameters(
             paramLabel = "STORE",
             arity = "0..1",
@@ -59,7 +63,7 @@ final class BackupListCommand extends ArchiveCommand {
             paramLabel = "POINT",
             converter = RestorePointConverter.class,
             description = "Only commands after this time or position.")
-    private RestorePoint since = new RestorePoint.Position(0);
+    private RestorePoint since = BEGINNING;
 
     @Option(
             names = "--until",
@@ -78,6 +82,11 @@ final class BackupListCommand extends ArchiveCommand {
             Coverage coverage,
             Optional<List<CommandListing.Line>> commands) {
 
+        /** Empty for {@code default}, and for an application. */
+        Optional<String> namespace() {
+            return NamespaceArchive.of(id).map(NamespaceArchive::name);
+        }
+
         List<String> problems() {
             return Stream.concat(
                             survey.damage().stream(),
@@ -92,7 +101,12 @@ final class BackupListCommand extends ArchiveCommand {
         List<String> namespaces;
         try (BackupStore store = store(location)) {
             namespaces = store.namespaces(options.of());
-            for (Archive archive : store.archives(options.of(), group(), namespace())) {
+            List<Archive> archives =
+                    new ArrayList<>(store.archives(options.of(), group(), namespace()));
+            if (!isNarrowed()) {
+                archives.addAll(store.furtherArchives(options.of()));
+            }
+            for (Archive archive : archives) {
                 SnapshotSurvey survey = SnapshotSurvey.of(archive);
                 all.add(
                         new Contents(
@@ -108,11 +122,11 @@ final class BackupListCommand extends ArchiveCommand {
                         .put("namespaces", namespaces)
                         .put("complete", !isIncomplete),
                 () -> {
-                    all.forEach(this::print);
-                    if (namespace().isEmpty() && !namespaces.isEmpty()) {
-                        out().printf(
-                                        "%nthe store also has these namespaces, which --namespace lists: %s%n",
-                                        String.join(", ", namespaces));
+                    for (Contents contents : all) {
+                        if (!contents.id().equals(all.get(0).id())) {
+                            out().println();
+                        }
+                        print(contents);
                     }
                 });
         return isIncomplete ? ExitCode.FAILED : ExitCode.DONE;
@@ -123,7 +137,16 @@ final class BackupListCommand extends ArchiveCommand {
             throws IOException {
         boolean isApplication =
                 survey.readable().stream().anyMatch(index -> index.origin().isApplication());
-        CommandListing listing = new CommandListing(since, until, listsAll, isApplication);
+        // A position has a meaning only in one log.
+        boolean isOtherLog = namespace().isEmpty() && NamespaceArchive.of(archive.id()).isPresent();
+        CommandListing listing =
+                new CommandListing(
+                        isOtherLog && since instanceof RestorePoint.Position ? BEGINNING : since,
+                        isOtherLog && until instanceof RestorePoint.Position
+                                ? RestorePoint.LATEST
+                                : until,
+                        listsAll,
+                        isApplication);
         List<LogName> objects = listing.objectsIn(archive);
         if (objects.isEmpty()) {
             return Optional.of(List.of());
@@ -139,7 +162,9 @@ final class BackupListCommand extends ArchiveCommand {
     }
 
     private void print(Contents contents) {
-        out().println(contents.id());
+        out().println(
+                        contents.namespace().map(name -> "namespace " + name + ": ").orElse("")
+                                + contents.id());
         contents.coverage().ranges().forEach(range -> out().println(text(range)));
         if (contents.coverage().ranges().isEmpty()) {
             out().println("nothing can be restored: there is no complete snapshot");
@@ -159,11 +184,11 @@ final class BackupListCommand extends ArchiveCommand {
         out().println();
         contents.commands()
                 .ifPresentOrElse(
-                        lines -> print(lines, contents.coverage()),
+                        lines -> print(lines, contents),
                         () -> out().println("it has destructive commands; --identity lists them"));
     }
 
-    private void print(List<CommandListing.Line> lines, Coverage coverage) {
+    private void print(List<CommandListing.Line> lines, Contents contents) {
         if (lines.isEmpty() && isIncomplete) {
             out().println("its commands cannot be read; check the key");
             return;
@@ -172,14 +197,16 @@ final class BackupListCommand extends ArchiveCommand {
             out().println(listsAll ? "no commands" : "no command is known to be destructive");
             return;
         }
+        // 'cluster restore' would take a further namespace's position for one of default.
+        String undo = contents.namespace().map(name -> "--from " + name + " --at ").orElse("--at ");
         Table table = new Table("TIME", "POSITION", "UNDO WITH", "COMMAND");
         lines.forEach(
                 line ->
                         table.row(
                                 Instant.ofEpochMilli(line.timeMillis()),
                                 line.position(),
-                                coverage.has(line.position() - 1)
-                                        ? "--at " + (line.position() - 1)
+                                contents.coverage().has(line.position() - 1)
+                                        ? undo + (line.position() - 1)
                                         : "not restorable",
                                 line.text()));
         table.print(out(), "UNDO WITH");
@@ -217,6 +244,7 @@ final class BackupListCommand extends ArchiveCommand {
                                         .map(BackupListCommand::json)
                                         .toList())
                         .put("problems", contents.problems());
+        contents.namespace().ifPresent(name -> json.put("namespace", name));
         contents.commands()
                 .ifPresent(
                         lines ->

@@ -4,13 +4,15 @@ import io.quorate.admin.status.BackupSummary;
 import io.quorate.cli.command.Amount;
 import io.quorate.kv.v1.BackupProgress;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.runtime.backup.BackupInfo;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Describes a cluster's scheduled backups as text. */
+/** Describes a cluster's backups as text. */
 final class BackupText {
     private BackupText() {}
 
@@ -38,6 +40,20 @@ final class BackupText {
                         backup.getPosition(),
                         age.isZero() ? "up to date" : behind,
                         Amount.ago(Duration.ofMillis(backup.getSnapshotAgeMillis())));
+    }
+
+    /** Lines to append about the further namespaces that a file has, and those that it lacks. */
+    static String further(Map<String, BackupInfo> saved, List<String> leftOut) {
+        StringBuilder lines = new StringBuilder();
+        for (Map.Entry<String, BackupInfo> each : saved.entrySet()) {
+            lines.append(
+                    "%nwith namespace %s as of position %s"
+                            .formatted(each.getKey(), each.getValue().position()));
+        }
+        if (!leftOut.isEmpty()) {
+            lines.append("%nleft out: %s".formatted(String.join(", ", leftOut)));
+        }
+        return lines.toString();
     }
 
     /** Whose state a backup has. */

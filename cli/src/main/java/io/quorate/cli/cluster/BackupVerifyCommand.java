@@ -1,6 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.admin.json.Json;
+import io.quorate.api.support.OpenParts;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.Sha256;
 import io.quorate.backup.restore.Verifier;
@@ -10,13 +11,13 @@ import io.quorate.cli.backup.BackupStore;
 import io.quorate.cli.backup.RestorePointConverter;
 import io.quorate.cli.backup.ScratchFolder;
 import io.quorate.cli.backup.ScratchState;
+import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.backup.Verification;
 import io.quorate.cli.command.Amount;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.TypedName;
-import io.quorate.cli.command.Uses;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
@@ -27,7 +28,9 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,7 +45,7 @@ import picocli.CommandLine.Parameters;
             "It reads every object, restores the oldest snapshot into a scratch folder, and replays the log. On the way it compares"
                     + " the digest of that state with each later snapshot, and with digests of the running cluster.",
             "It covers every namespace of the cluster, unless --namespace names one.",
-            "An application's objects are checked, but its commands are not applied. A file of 'quorate cluster backup' can be verified too."
+            "An application's objects are checked, but its commands are not applied. A file of 'quorate cluster backup' can be verified too, with each namespace in it."
         },
         footer = {
             "  quorate cluster backup verify --config quorate.toml --identity backup.key",
@@ -95,10 +98,8 @@ final class BackupVerifyCommand extends ArchiveCommand {
             Verification verification =
                     new Verification(
                             options, Optional.ofNullable(since), ageMax(), logInterval(), err());
-            boolean isNarrowed =
-                    namespace().isPresent() || GivenOptions.of(spec).has(Uses.NAMESPACE);
             List<Verification.Result> results =
-                    isNarrowed
+                    isNarrowed()
                             ? List.of(verification.of(archive))
                             : verification.ofCluster(archive);
             List<String> leftOut = new ArrayList<>(namespacesBeside(store, archive));
@@ -120,28 +121,35 @@ final class BackupVerifyCommand extends ArchiveCommand {
     }
 
     private int verifyFile(String name) throws IOException {
-        try (ScratchFolder scratch = new ScratchFolder(options.scratch())) {
-            BackupFile backup = BackupInput.open(name, scratch.path(), err());
-            BackupInfo info = backup.info();
-            Optional<String> digest =
-                    info.isApplication()
-                            ? Optional.empty()
-                            : Optional.of(restoredDigest(backup, scratch.path()));
+        try (OpenParts temporary = new OpenParts()) {
+            BackupInput input = BackupInput.open(name, options.scratch(), temporary, err());
+            BackupInfo info = input.first().info();
             Json json = ClusterBackupCommand.json(Path.of(name), info).put("intact", true);
-            digest.ifPresent(hex -> json.put("digest", hex));
-            report(
-                    json,
-                    "intact: cluster %s as of position %s%s"
-                            .formatted(
-                                    info.cluster(),
-                                    info.position(),
-                                    digest.map(hex -> ", digest " + hex).orElse("")));
+            String text =
+                    "intact: cluster %s as of position %s"
+                            .formatted(info.cluster(), info.position());
+            if (!info.isApplication()) {
+                String digest = restoredDigest(input.first(), input.name());
+                Map<String, BackupInfo> further = new LinkedHashMap<>();
+                for (Map.Entry<String, BackupFile> each : input.further().entrySet()) {
+                    restoredDigest(
+                            each.getValue(), "namespace " + each.getKey() + " in " + input.name());
+                    further.put(each.getKey(), each.getValue().info());
+                }
+                List<String> leftOut =
+                        new ArrayList<>(ServerBackups.furtherNamespaces(input.first()));
+                leftOut.removeAll(further.keySet());
+                ClusterBackupCommand.addFurther(json.put("digest", digest), further, leftOut);
+                text += ", digest " + digest + BackupText.further(further, leftOut);
+            }
+            report(json, text);
             return ExitCode.DONE;
         }
     }
 
-    private static String restoredDigest(BackupFile backup, Path scratch) throws IOException {
-        try (ScratchState state = new ScratchState(scratch, KeptWindow.DEFAULT);
+    private String restoredDigest(BackupFile backup, String name) throws IOException {
+        try (ScratchFolder scratch = new ScratchFolder(options.scratch());
+                ScratchState state = new ScratchState(scratch.path(), KeptWindow.DEFAULT);
                 InputStream in = backup.state(done -> {});
                 InputStream again = backup.state(done -> {})) {
             state.machine().restore(backup.info().position(), in);
@@ -149,7 +157,7 @@ final class BackupVerifyCommand extends ArchiveCommand {
             if (!digest.equals(Sha256.of(again::transferTo))) {
                 throw new IOException(
                         "the state that is restored from "
-                                + backup.path()
+                                + name
                                 + " has another digest than the saved one");
             }
             return digest;

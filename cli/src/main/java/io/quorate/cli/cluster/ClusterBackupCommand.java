@@ -3,18 +3,17 @@ package io.quorate.cli.cluster;
 import io.quorate.admin.json.Json;
 import io.quorate.cli.backup.BackupOutput;
 import io.quorate.cli.backup.LiveBackup;
+import io.quorate.cli.backup.NamespaceChoices;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.NodeProgress;
 import io.quorate.cli.command.Subcommands;
 import io.quorate.cli.command.UsageException;
-import io.quorate.cli.command.Warning;
-import io.quorate.cli.namespace.FurtherNamespaces;
-import io.quorate.kv.client.KvClientException;
 import io.quorate.runtime.backup.BackupInfo;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -26,16 +25,17 @@ import picocli.CommandLine.ScopeType;
 @Command(
         name = "backup",
         description = {
-            "Saves a consistent copy of one namespace of a running cluster in a file.",
-            "That is default, unless --namespace names another. A warning names those that it leaves out, as does the field leftOut.",
-            "The node at the first endpoint sends it, or the next one that can. It includes every"
-                    + " write that was acknowledged before.",
+            "Saves all namespaces of a running cluster in a file, or only the one that --namespace names.",
+            "The node at the first endpoint sends them, or the next one that can. The file includes"
+                    + " every write that was acknowledged before. If a namespace cannot be saved,"
+                    + " the command fails, and leaves no file.",
             NodeProgress.BACKUP_HELP,
             "The subcommands are for the scheduled backups of the table [backup] in a config."
         },
         footer = {
             "  quorate cluster backup monday.backup",
             "  quorate cluster backup monday.backup --endpoints localhost:50052 --local --json",
+            "  quorate cluster backup shop.backup --namespace shop",
             "  quorate cluster backup - | gzip > monday.backup.gz",
             "  quorate cluster backup list --config quorate.toml"
         })
@@ -52,6 +52,13 @@ final class ClusterBackupCommand extends ClusterCommand implements Subcommands.G
             description = "Saves the state that the node has, even if the cluster has no leader.")
     private boolean local;
 
+    @Option(
+            names = NamespaceChoices.WITHOUT,
+            paramLabel = "NAME",
+            split = ",",
+            description = "Leaves out these namespaces, such as those that have lost their quorum.")
+    private List<String> without = new ArrayList<>();
+
     @Override
     public Subcommands subcommands() {
         return new Subcommands()
@@ -67,42 +74,34 @@ final class ClusterBackupCommand extends ClusterCommand implements Subcommands.G
             throw new UsageException("name the new FILE, or one of keygen, list, verify and fetch");
         }
         Optional<String> namespace = endpoints().namespace();
-        BackupInfo info = new LiveBackup(endpoints(), namespace, local, out(), err()).saveIn(file);
+        LiveBackup backup = new LiveBackup(endpoints(), local, out(), err());
+        boolean isWhole = !endpoints().isNarrowed();
+        if (!isWhole) {
+            given().refuse("is for a backup of all namespaces", NamespaceChoices.WITHOUT);
+        }
+        LiveBackup.Saved saved =
+                isWhole ? backup.saveAll(without, file) : backup.saveOne(namespace, file);
+        BackupInfo info = saved.first();
         String text =
-                "saved %s as of position %s in %s"
+                "saved %s as of position %s in %s%s"
                         .formatted(
                                 BackupText.subject(info.cluster(), namespace),
                                 info.position(),
-                                file);
+                                file,
+                                BackupText.further(saved.further(), saved.leftOut()));
         Json json = json(file, info);
-        if (namespace.isEmpty() && !info.isApplication()) {
-            addLeftOut(json);
+        if (isWhole && !info.isApplication()) {
+            addFurther(json, saved.further(), saved.leftOut());
         }
         (BackupOutput.isPipe(file) ? err() : out()).println(json() ? json : text);
         return ExitCode.DONE;
     }
 
-    private void addLeftOut(Json json) {
-        endpoints().restartTimeout();
-        try {
-            List<String> lacking = new FurtherNamespaces(endpoints(), err()).names();
-            json.put("leftOut", lacking);
-            warnOfLack(err(), lacking);
-        } catch (KvClientException e) {
-            Warning.print(
-                    err(),
-                    "this backup lacks any further namespaces, and they cannot be listed: "
-                            + e.getMessage());
-        }
-    }
-
-    static void warnOfLack(PrintWriter err, List<String> namespaces) {
-        if (!namespaces.isEmpty()) {
-            Warning.print(
-                    err,
-                    "this backup lacks the further namespaces; save each by --namespace: "
-                            + String.join(", ", namespaces));
-        }
+    /** Adds the further namespaces that a file has, and those that it lacks. */
+    static Json addFurther(Json json, Map<String, BackupInfo> further, List<String> leftOut) {
+        List<Json> rows = new ArrayList<>();
+        further.forEach((name, info) -> rows.add(describe(new Json().put("name", name), info)));
+        return json.put("namespaces", rows).put("leftOut", leftOut);
     }
 
     static Json json(Path file, BackupInfo info) {

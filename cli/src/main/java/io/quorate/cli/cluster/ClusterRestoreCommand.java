@@ -36,8 +36,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,7 +55,8 @@ import picocli.CommandLine.Parameters;
                     + " for EVERY node, from the same backup, before any of them is started: nodes"
                     + " without it could bootstrap an empty cluster. Engine, transport and store may differ from those of the saved"
                     + " cluster; the name must differ.",
-            "From scheduled backups, --at makes a point-in-time restore: it rebuilds the state of any second, with all namespaces and their options. A file has one namespace; name those of the others by --with.",
+            "It brings back all namespaces, with their options. From scheduled backups, --at makes a point-in-time restore to any second.",
+            "It exits with 1, and writes nothing, if it lacks a namespace that --without does not name, or if the backups end before the time in --at.",
             "Versions, etcd's revisions and generated ids continue far above those of the saved"
                     + " cluster, so none is given out twice. Sessions end, and watchers are told to"
                     + " read again. Counters that applications keep in values go back.",
@@ -134,7 +137,7 @@ final class ClusterRestoreCommand extends ClusterCommand {
                                 "--set",
                                 NamespaceChoices.WITH,
                                 NamespaceChoices.WITHOUT);
-                restoreApplication(folders, read(Optional.empty(), temporary));
+                restoreApplication(folders, read(Optional.empty(), temporary).first());
             } else if (configFile != null) {
                 given().refuse("is for an application's --data", SET_ASIDE, "--group");
                 restoreServer(
@@ -148,14 +151,14 @@ final class ClusterRestoreCommand extends ClusterCommand {
     }
 
     /**
-     * The verified backup.
+     * The verified backup. From scheduled backups, it has only the first state.
      *
      * @param temporary takes the folder of one that is no file yet
      */
-    private BackupFile read(Optional<Config> config, OpenParts temporary) throws IOException {
+    private BackupInput read(Optional<Config> config, OpenParts temporary) throws IOException {
         if (source == null || !BackupInput.isFile(source)) {
             archived = Optional.of(rebuild(config, temporary));
-            return archived.get().backup();
+            return new BackupInput(origin, archived.get().backup(), Map.of());
         }
         given().refuse(
                         "is for scheduled backups, but " + source + " is no folder or URL",
@@ -164,10 +167,7 @@ final class ClusterRestoreCommand extends ClusterCommand {
                         ArchiveOptions.OF,
                         ArchiveOptions.S3);
         origin = source;
-        return BackupInput.isPipe(source)
-                ? BackupInput.open(
-                        source, temporary.add(new ScratchFolder(archive.scratch())).path(), err())
-                : BackupInput.open(Path.of(source), err());
+        return BackupInput.open(source, archive.scratch(), temporary, err());
     }
 
     private ArchivedCluster rebuild(Optional<Config> config, OpenParts temporary)
@@ -220,8 +220,7 @@ final class ClusterRestoreCommand extends ClusterCommand {
             err().println(
                             "warning: the latest state may change while the saved cluster runs; in that case, give --at one fixed time, and use that value for every node");
         }
-        RestorePlan plan =
-                plan(ServerBackups.checked(read(Optional.of(given), temporary)), given, nodes);
+        RestorePlan plan = plan(read(Optional.of(given), temporary), given, nodes, temporary);
         // Validate all nodes before the first one is written.
         List<Restoration> restorations =
                 UsageException.ifInvalid(
@@ -243,18 +242,36 @@ final class ClusterRestoreCommand extends ClusterCommand {
         print(plan, nodes, nodes.size() >= given.members().size());
     }
 
-    private RestorePlan plan(BackupFile backup, Config given, List<NodeConfig> nodes)
+    private RestorePlan plan(
+            BackupInput input, Config given, List<NodeConfig> nodes, OpenParts temporary)
             throws IOException {
+        BackupFile backup = ServerBackups.checked(input.first());
         if (nodes.get(0).mode() == DeploymentMode.STANDALONE) {
             given().refuse(
                             "is for a cluster: a standalone node has no further namespaces",
-                            NamespaceChoices.WITH,
-                            NamespaceChoices.WITHOUT);
+                            NamespaceChoices.WITH);
+            namespaces.requireWhole(
+                    backup,
+                    Set.of(),
+                    "a standalone node cannot have them. Restore a cluster instead");
             return RestorePlan.ofDefault(backup);
         }
+        if (archived.isEmpty()) {
+            namespaces.requireWhole(
+                    backup,
+                    input.further().keySet(),
+                    input.name() + " lacks them. Add --with NAME=FILE for each");
+        }
         NamespaceState.Source stored =
-                archived.isPresent() ? archived.get().namespaces() : saved -> Optional.empty();
-        return RestorePlan.of(backup, namespaces.before(stored, backup), given, nodes);
+                archived.isPresent() ? archived.get().namespaces() : input.namespaces();
+        NamespaceChoices.Opener files =
+                file ->
+                        BackupInput.open(
+                                file.toAbsolutePath().toString(),
+                                archive.scratch(),
+                                temporary,
+                                err());
+        return RestorePlan.of(backup, namespaces.before(stored, backup, files), given, nodes);
     }
 
     private void print(RestorePlan plan, List<NodeConfig> nodes, boolean isComplete) {

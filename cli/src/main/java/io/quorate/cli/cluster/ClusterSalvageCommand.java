@@ -4,6 +4,7 @@ import io.quorate.admin.json.Json;
 import io.quorate.admin.status.ShellWord;
 import io.quorate.api.NodeId;
 import io.quorate.cli.backup.BackupOutput;
+import io.quorate.cli.backup.ClusterSalvage;
 import io.quorate.cli.backup.RestorePointConverter;
 import io.quorate.cli.backup.ScratchFolder;
 import io.quorate.cli.backup.ServerBackups;
@@ -19,7 +20,6 @@ import io.quorate.server.config.Config;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
-import io.quorate.server.namespace.NamespaceSalvage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +41,8 @@ import picocli.CommandLine.Parameters;
                     + " files do not change. Writes may be lost, so this command asks first.",
             "With --at, it holds an earlier state for a point-in-time restore, if the files still reach back that far."
                     + " Otherwise the command says which positions and times they cover.",
-            "With --namespace, it saves that namespace, for 'quorate namespace create --from-file'.",
+            "It saves all namespaces. If these nodes lack one, it saves the others, and exits with 1.",
+            "With --namespace, it saves only that namespace, for 'quorate namespace create --from-file'.",
             "It also turns the folder of a standalone node, or a copy of it, into a backup.",
             "For an application, name the folders of its stopped replicas by --data."
         },
@@ -88,15 +89,14 @@ final class ClusterSalvageCommand extends ClusterCommand {
         if (data.isGiven()) {
             salvageApplication(
                     data.folders(given(), Uses.NAMESPACE, "--config", "--node", "--set"));
-        } else if (configFile != null) {
-            given().refuse("is for an application's --data", "--group");
-            salvageServer(
-                    survivors(
-                            ConfigFiles.read(configFile, System.getenv(), overrides.all(), err())));
-        } else {
+            return ExitCode.DONE;
+        }
+        if (configFile == null) {
             throw DataOption.neitherThisNorConfig();
         }
-        return ExitCode.DONE;
+        given().refuse("is for an application's --data", "--group");
+        return salvageServer(
+                survivors(ConfigFiles.read(configFile, System.getenv(), overrides.all(), err())));
     }
 
     private void salvageApplication(DataFolders folders) throws IOException {
@@ -110,23 +110,18 @@ final class ClusterSalvageCommand extends ClusterCommand {
         print(
                 save(
                         (target, scratch) ->
-                                folders.salvage(
-                                        target, scratch, endpoints().group(), point, this::warn)),
-                "next, for every member: " + restore() + " --data DIR --set-aside",
-                List.of());
+                                ClusterSalvage.Result.ofOne(
+                                        folders.salvage(
+                                                target,
+                                                scratch,
+                                                endpoints().group(),
+                                                point,
+                                                this::warn))),
+                "next, for every member: " + restore() + " --data DIR --set-aside");
     }
 
-    private void salvageServer(List<NodeConfig> survivors) throws IOException {
+    private int salvageServer(List<NodeConfig> survivors) throws IOException {
         Optional<String> namespace = endpoints().namespace();
-        List<String> others =
-                namespace.isEmpty()
-                        ? List.copyOf(new NamespaceSalvage(survivors).names())
-                        : List.of();
-        if (!others.isEmpty()) {
-            warn(
-                    "this saves only the namespace default; add --namespace for each of "
-                            + String.join(", ", others));
-        }
         if (survivors.get(0).mode() == DeploymentMode.REPLICATED) {
             String plan =
                     "This saves what is left of %s in %s, for a new %s."
@@ -141,25 +136,39 @@ final class ClusterSalvageCommand extends ClusterCommand {
                 consent.requireToGoBack(plan, point, err());
             }
         }
-        print(
+        // A standalone node has no further namespaces, whatever a restored catalog lists.
+        boolean isWhole =
+                !endpoints().isNarrowed() && survivors.get(0).mode() == DeploymentMode.REPLICATED;
+        ClusterSalvage.Result saved =
                 save(
                         (target, scratch) ->
-                                ServerBackups.salvage(
-                                        target, scratch, survivors, namespace, point, this::warn)),
+                                isWhole
+                                        ? new ClusterSalvage(survivors, point, scratch, this::warn)
+                                                .writeTo(target)
+                                        : ClusterSalvage.Result.ofOne(
+                                                ServerBackups.salvage(
+                                                        target,
+                                                        scratch,
+                                                        survivors,
+                                                        namespace,
+                                                        point,
+                                                        this::warn)));
+        print(
+                saved,
                 namespace.isPresent()
                         ? "next, once the nodes run again: quorate namespace create NAME --from-file "
                                 + ShellWord.of(file)
                         : "next, with the config of a new cluster: "
                                 + restore()
-                                + " --config NEW.toml",
-                others);
+                                + " --config NEW.toml");
+        return saved.leftOut().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
     private interface Source {
-        Salvage writeTo(BackupOutput target, Path scratch) throws IOException;
+        ClusterSalvage.Result writeTo(BackupOutput target, Path scratch) throws IOException;
     }
 
-    private Salvage save(Source source) throws IOException {
+    private ClusterSalvage.Result save(Source source) throws IOException {
         Path beside = BackupOutput.isPipe(file) ? null : file.toAbsolutePath().getParent();
         try (BackupOutput output = new BackupOutput(file, out());
                 ScratchFolder scratch = new ScratchFolder(beside)) {
@@ -175,21 +184,25 @@ final class ClusterSalvageCommand extends ClusterCommand {
         err().println("warning: " + text);
     }
 
-    private void print(Salvage salvage, String next, List<String> leftOut) {
+    private void print(ClusterSalvage.Result saved, String next) {
+        Salvage salvage = saved.first();
+        String text = salvage.summary() + BackupText.further(saved.further(), saved.leftOut());
         Json json =
-                ClusterBackupCommand.json(file, salvage.info())
-                        .put("leftOut", leftOut)
+                ClusterBackupCommand.addFurther(
+                                ClusterBackupCommand.json(file, salvage.info()),
+                                saved.further(),
+                                saved.leftOut())
                         .put("committed", salvage.applied())
                         .put("nodes", salvage.nodes().stream().map(NodeId::value).toList());
         salvage.reachedMillis().ifPresent(millis -> json.put("reachedMillis", millis));
         if (BackupOutput.isPipe(file)) {
-            err().println(json() ? json : salvage.summary());
+            err().println(json() ? json : text);
             return;
         }
         report(
                 json,
                 () -> {
-                    out().println(salvage.summary());
+                    out().println(text);
                     printHint(next);
                 });
     }

@@ -3,6 +3,7 @@ package io.quorate.cli.namespace;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.admin.v1.NamespaceStatus;
+import io.quorate.api.support.OpenParts;
 import io.quorate.backup.archive.Archive;
 import io.quorate.cli.backup.ArchiveOptions;
 import io.quorate.cli.backup.ArchivedCluster;
@@ -49,7 +50,7 @@ final class InitialStateOptions {
             names = FROM,
             paramLabel = "NAME",
             description =
-                    "Begins with the state of this namespace, which may be default: as it is now, or --at a point.")
+                    "Begins with the state of this namespace, which may be default: as it is now, --at a point, or in --from-file.")
     private @Nullable String from;
 
     @Option(
@@ -63,7 +64,8 @@ final class InitialStateOptions {
     @Option(
             names = FROM_FILE,
             paramLabel = "FILE",
-            description = "Begins with the state in a backup file; - is standard input.")
+            description =
+                    "Begins with the state in a backup file; - is standard input. If the file has several namespaces, --from chooses one.")
     private @Nullable String file;
 
     @Option(names = BACKUPS, paramLabel = "STORE", description = ArchiveOptions.STORE_DESCRIPTION)
@@ -81,7 +83,7 @@ final class InitialStateOptions {
     /** Refuses options that contradict each other, or would have no effect. */
     void validate(GivenOptions given) {
         if (file != null) {
-            given.refuse("does not go with " + FROM_FILE, FROM, AT);
+            given.refuse("does not go with " + FROM_FILE, AT);
         }
         if (from == null) {
             given.refuse("needs " + FROM, AT);
@@ -101,10 +103,6 @@ final class InitialStateOptions {
         return from != null || file != null;
     }
 
-    ScratchFolder newScratch() throws IOException {
-        return new ScratchFolder(archive.scratch());
-    }
-
     /** Names the source, without a path of this machine. */
     String describe(BackupInfo info) {
         return "%s of cluster %s as of position %s"
@@ -114,29 +112,53 @@ final class InitialStateOptions {
                         info.position());
     }
 
-    /** The verified backup, which may be a file in {@code scratch}. */
-    BackupFile read(Endpoints endpoints, NamespaceOverview cluster, Path scratch, PrintWriter err)
+    /**
+     * The verified backup.
+     *
+     * @param temporary takes the folder of temporary files
+     */
+    BackupFile read(
+            Endpoints endpoints, NamespaceOverview cluster, OpenParts temporary, PrintWriter err)
             throws IOException {
-        Path built = scratch.resolve("source.backup");
-        if (file == null) {
-            Optional<Namespace> running =
-                    cluster.getNamespacesList().stream()
-                            .map(NamespaceStatus::getEntry)
-                            .filter(each -> each.getName().equals(from))
-                            .findFirst();
-            if (point != null) {
-                rebuild(point, running, endpoints, built, err);
-            } else if (running.isPresent() || further().isEmpty()) {
-                new LiveBackup(endpoints, further(), false, err, err).saveIn(built);
-            } else {
-                throw new UsageException(
-                        "there is no namespace "
-                                + from
-                                + "; to restore a deleted one from its scheduled backups, add --at latest --identity FILE");
-            }
+        if (file != null) {
+            return ServerBackups.checked(
+                    chosenIn(BackupInput.open(file, archive.scratch(), temporary, err)));
         }
-        return ServerBackups.checked(
-                BackupInput.open(file == null ? built.toString() : file, scratch, err));
+        Path built =
+                temporary.add(new ScratchFolder(archive.scratch())).path().resolve("source.backup");
+        Optional<Namespace> running =
+                cluster.getNamespacesList().stream()
+                        .map(NamespaceStatus::getEntry)
+                        .filter(each -> each.getName().equals(from))
+                        .findFirst();
+        if (point != null) {
+            rebuild(point, running, endpoints, built, err);
+        } else if (running.isPresent() || further().isEmpty()) {
+            new LiveBackup(endpoints, false, err, err).saveOne(further(), built);
+        } else {
+            throw new UsageException(
+                    "there is no namespace "
+                            + from
+                            + "; to restore a deleted one from its scheduled backups, add --at latest --identity FILE");
+        }
+        return ServerBackups.checked(BackupInput.verified(built, err));
+    }
+
+    private BackupFile chosenIn(BackupInput input) {
+        if (input.further().isEmpty()) {
+            if (further().isPresent()) {
+                throw new UsageException(
+                        "%s has only one state, and does not say that it is of %s; to take it, leave out %s"
+                                .formatted(input.name(), from, FROM));
+            }
+            return input.first();
+        }
+        if (from == null) {
+            throw new UsageException(
+                    "%s has the namespaces %s; choose one by %s"
+                            .formatted(input.name(), input.names(), FROM));
+        }
+        return input.stateOf(from);
     }
 
     private Optional<String> further() {

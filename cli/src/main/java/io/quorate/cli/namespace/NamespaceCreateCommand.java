@@ -7,7 +7,7 @@ import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.admin.v1.NamespaceRestore;
 import io.quorate.admin.v1.NamespaceStatus;
-import io.quorate.cli.backup.ScratchFolder;
+import io.quorate.api.support.OpenParts;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.OptionValues;
@@ -133,8 +133,8 @@ final class NamespaceCreateCommand extends NamespaceCommand {
                             + name
                             + " exists already; restore beside it under another name, or delete it first");
         }
-        try (ScratchFolder scratch = source.newScratch()) {
-            BackupFile backup = source.read(endpoints(), before, scratch.path(), err());
+        try (OpenParts temporary = new OpenParts()) {
+            BackupFile backup = source.read(endpoints(), before, temporary, err());
             CreateNamespaceRequest.Builder restoring =
                     request.toBuilder()
                             .setExpectedBytes(backup.info().size())

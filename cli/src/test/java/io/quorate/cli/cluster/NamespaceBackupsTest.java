@@ -117,10 +117,14 @@ class NamespaceBackupsTest {
             assertThat(put("before", "later")).isGreaterThan(1L << 44);
             succeeded(online("namespace create twin --from default --replicas 1"));
             assertThat(keysOf("twin")).contains("of-default");
-            assertThat(succeeded(online("cluster backup DIR/default.backup")).err())
-                    .contains("lacks", "before, shop, twin");
-            assertThat(succeeded(online("cluster backup DIR/second.backup --json")).json())
-                    .containsEntry("leftOut", List.of("before", "shop", "twin"));
+            assertThat(succeeded(online("cluster backup DIR/all.backup")).out())
+                    .contains("namespace before", "namespace shop", "namespace twin");
+            assertThat(online("namespace create copy --from-file DIR/all.backup").err())
+                    .contains("default, before, shop, twin; choose one by --from");
+            succeeded(
+                    online(
+                            "namespace create copy --from-file DIR/all.backup --from shop --replicas 1"));
+            assertThat(keysOf("copy")).contains("third").doesNotContain("of-default");
             assertThat(online("namespace create twin --from shop").err())
                     .contains("exists already");
 
@@ -142,7 +146,7 @@ class NamespaceBackupsTest {
         }
 
         assertThat(succeeded(offline("cluster backup list STORE")).out())
-                .contains("these namespaces", "before, shop");
+                .contains("namespace before: ", "namespace shop: ");
         assertThat(
                         succeeded(
                                         offline(
@@ -200,13 +204,6 @@ class NamespaceBackupsTest {
         String verify = "cluster backup verify STORE --identity KEY --since latest --max-age 1h";
         assertThat(succeeded(offline(verify)).out())
                 .contains("namespace shop", "namespace jobs", "intact");
-        assertThat(
-                        succeeded(
-                                        offline(
-                                                "cluster backup fetch STORE DIR/file --at latest --identity KEY"))
-                                .err())
-                .contains("lacks", "shop");
-
         try (Stream<Path> parts = Files.list(archiveOf("shop").resolve("parts"))) {
             for (Path part : parts.toList()) {
                 Files.write(part, new byte[(int) Files.size(part)]);

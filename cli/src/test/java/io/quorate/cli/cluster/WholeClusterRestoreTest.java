@@ -60,6 +60,9 @@ class WholeClusterRestoreTest {
                             - 1;
             ok(old, "kv put last 1 --namespace shop");
             ok(old, "cluster switch-engine paxos --namespace shop");
+            ok(old, "cluster backup " + shared + "/all.backup");
+            ok(old, "cluster backup " + shared + "/default.backup --namespace default");
+            ok(old, "cluster backup " + shared + "/most.backup --without solo");
             idle = Instant.now().plusMillis(500);
             TestNodes.await(() -> Instant.now().isAfter(idle));
             awaitBackups(shared, "old");
@@ -305,19 +308,115 @@ class WholeClusterRestoreTest {
     void aLostEndIsToldFromAnIdleTimeAndFromSilence() throws IOException {
         removeFromStore(".*_shop_[^/]*/log");
         try (FolderCluster next = next(1)) {
-            Cli restored = succeeded(restore(next, "--at " + idle));
-            assertThat(restored.err())
-                    .contains("namespace shop was written after")
-                    .doesNotContain("solo");
-            assertThat(restored.out())
+            Cli lost = restore(next, "--at " + idle);
+            assertThat(lost.exit()).isOne();
+            assertThat(lost.err()).contains("namespace shop", "and there were later writes");
+            assertThat(next.config(1).dataDirectory()).doesNotExist();
+            assertThat(fetch("--at " + idle).exit()).isOne();
+            assertThat(directory.resolve("fetched")).doesNotExist();
+
+            assertThat(succeeded(restore(next, "--at latest")).out())
                     .containsPattern("shop reaches .* LACKS")
                     .containsOnlyOnce("later writes");
 
             next.wipe(1);
             removeFromStore(".*/heartbeats");
-            restored = succeeded(restore(next, "--json --at " + idle));
-            assertThat(restored.out()).contains("\"solo\",\"restored\":true,\"reach\":\"unknown\"");
-            assertThat(restored.err()).contains("no later sign of namespace solo");
+            Cli unknown = restore(next, "--at " + idle);
+            assertThat(unknown.exit()).isOne();
+            assertThat(unknown.err()).contains("do not show whether", "--at latest");
+        }
+    }
+
+    private Cli fetch(String options) {
+        return Cli.run(
+                "cluster backup fetch %1$s/store %1$s/fetched --identity %2$s/key %3$s"
+                        .formatted(directory, shared, options)
+                        .split(" "));
+    }
+
+    private static Cli restoreFile(FolderCluster cluster, Path file, String... options) {
+        return Cli.run(
+                Stream.concat(
+                                Stream.of(
+                                        "cluster",
+                                        "restore",
+                                        file.toString(),
+                                        "--config=" + cluster.folder().config()),
+                                Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private static String verified(Path file) {
+        return succeeded(Cli.run("cluster", "backup", "verify", file.toString())).out();
+    }
+
+    @Test
+    void oneFileBringsBackAllNamespacesAndSoDoesASalvage() throws IOException {
+        Path salvaged = directory.resolve("salvaged");
+        try (FolderCluster next = next(1)) {
+            succeeded(restoreFile(next, shared.resolve("all.backup")));
+            next.start(1);
+            assertThat(ok(next, "kv export").out()).contains("greeting");
+            assertThat(keysOf(next, "shop")).contains("first", "last").doesNotContain("only");
+            assertThat(keysOf(next, "solo")).contains("only");
+            assertThat(keysOf(next, "unused")).doesNotContain("only", "first");
+            assertThat(ok(next, "namespace describe shop --json").out())
+                    .contains("\"engine\":\"paxos\"", "\"quotaBytes\":" + (77 << 20));
+
+            next.kill(1);
+            String salvage = "cluster salvage %s --yes --config " + next.folder().config();
+            succeeded(Cli.run(salvage.formatted(salvaged).split(" ")));
+            Folders.remove(next.config(1).dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER));
+            Cli partial = Cli.run(salvage.formatted(directory.resolve("partial")).split(" "));
+            assertThat(partial.exit()).isOne();
+            assertThat(partial.out()).contains("left out: shop, solo, unused");
+        }
+        succeeded(fetch("--at " + idle));
+        for (Path file : List.of(salvaged, directory.resolve("fetched"))) {
+            assertThat(verified(file))
+                    .contains("namespace shop", "namespace solo", "namespace unused")
+                    .doesNotContain("left out");
+        }
+    }
+
+    @Test
+    void aFileThatLacksANamespaceIsRestoredOnlyOnceTheOperatorChooses() throws IOException {
+        Path most = shared.resolve("most.backup");
+        assertThat(verified(most)).contains("namespace shop", "left out: solo");
+        try (FolderCluster next = next(1)) {
+            Cli refused = restoreFile(next, most);
+            assertThat(refused.exit()).isOne();
+            assertThat(refused.err()).contains("--without solo");
+            assertThat(restoreFile(next, shared.resolve("default.backup")).err())
+                    .contains("--without shop,solo,unused");
+            assertThat(next.config(1).dataDirectory()).doesNotExist();
+
+            assertThat(
+                            succeeded(
+                                            restoreFile(
+                                                    next,
+                                                    most,
+                                                    "--with=solo=" + shared + "/all.backup"))
+                                    .out())
+                    .contains("namespace solo reaches");
+        }
+    }
+
+    @Test
+    void aBackupFailsWhileANamespaceCannotBeSaved() throws IOException {
+        Path file = directory.resolve("file");
+        try (FolderCluster next = next(1)) {
+            succeeded(restoreFile(next, shared.resolve("most.backup"), "--without=solo"));
+            next.start(1);
+            keysOf(next, "shop");
+            keysOf(next, "unused");
+
+            Cli failed = next.run("cluster", "backup", file.toString());
+            assertThat(failed.exit()).isOne();
+            assertThat(failed.err()).contains("--without solo");
+            assertThat(file).doesNotExist();
+            assertThat(ok(next, "cluster backup " + file + " --without solo --local --json").json())
+                    .containsEntry("leftOut", List.of("solo"));
         }
     }
 

@@ -58,18 +58,21 @@ public record Reach(Verdict verdict, Instant until) {
         return new Reach(Verdict.COMPLETE, idle);
     }
 
-    /** A sentence about the backups of {@code subject}, unless they are complete. */
-    public Optional<String> warning(String subject, RestorePoint point) {
-        return switch (verdict) {
-            case COMPLETE -> Optional.empty();
-            case UNKNOWN ->
-                    Optional.of(
-                            "for %3$s, the backups end at %1$s, before %2$s: the store has no later sign of %3$s; any writes in between are lost"
-                                    .formatted(until, point, subject));
-            case LOST ->
-                    Optional.of(
-                            "%2$s was written after its backups end at %1$s; those writes are lost"
-                                    .formatted(until, subject));
-        };
+    /**
+     * Refuses a state that may lack writes up to a time. The latest state promises no time, and so
+     * is the way to restore what there is.
+     */
+    void require(RestorePoint point) throws IOException {
+        if (verdict == Verdict.COMPLETE || !(point instanceof RestorePoint.Time)) {
+            return;
+        }
+        throw new IOException(
+                "%s cannot be restored: the backups end at %s, and %s. If the cluster still runs, try again in a few seconds; otherwise --at latest restores what there is"
+                        .formatted(
+                                point,
+                                until,
+                                verdict == Verdict.LOST
+                                        ? "there were later writes"
+                                        : "do not show whether there were later writes"));
     }
 }

@@ -109,8 +109,8 @@ public final class StateRestore {
         return result;
     }
 
-    private static void save(Result result, Path content, BackupWriter.Target file)
-            throws IOException {
+    private void save(Result result, Path content, BackupWriter.Target file) throws IOException {
+        Reach.of(reader.archive(), result, point).require(point);
         SnapshotIndex snapshot = result.snapshot();
         try (BackupSource source =
                 BackupSource.ofFile(

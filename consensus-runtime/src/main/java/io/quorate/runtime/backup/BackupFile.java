@@ -63,6 +63,9 @@ public final class BackupFile {
                 throw new IOException(file + " is not a backup");
             }
             int version = in.readInt();
+            if (version == BackupFormat.BUNDLE_VERSION) {
+                throw ofServer(file);
+            }
             if (version != BackupFormat.VERSION) {
                 throw new IOException(
                         "%s is a backup of format %s, which this version does not know"
@@ -115,16 +118,21 @@ public final class BackupFile {
      */
     public BackupFile requireKind(boolean isApplication) throws IOException {
         if (info().isApplication() != isApplication) {
-            throw new IOException(
-                    isApplication
-                            ? file
-                                    + " is a backup of the key-value server, not of an application;"
-                                    + " restore it with --config and the config of a new cluster"
-                            : file
+            throw isApplication
+                    ? ofServer(file)
+                    : new IOException(
+                            file
                                     + " is a backup of an application, not of the key-value server;"
                                     + " restore it with --data and the application's folders");
         }
         return this;
+    }
+
+    private static IOException ofServer(Path file) {
+        return new IOException(
+                file
+                        + " is a backup of the key-value server, not of an application;"
+                        + " restore it with --config and the config of a new cluster");
     }
 
     /**
@@ -144,7 +152,7 @@ public final class BackupFile {
     }
 
     /** The first bytes of a stream. It reports how many were read, after each chunk. */
-    private static final class Prefix extends InputStream {
+    static final class Prefix extends InputStream {
         private final InputStream in;
         private final long size;
         private final LongConsumer progress;
@@ -169,7 +177,7 @@ public final class BackupFile {
             }
             int read = in.read(chunk, offset, (int) Math.min(length, size - total));
             if (read < 0) {
-                throw new IOException("the backup has become shorter while it was read");
+                throw new EOFException("the backup has become shorter while it was read");
             }
             total += read;
             progress.accept(total);

@@ -6,7 +6,8 @@
  *
  * <ul>
  *   <li>The file: {@code BackupFormat} defines it, {@link BackupWriter} writes it, {@link
- *       BackupFile} verifies it, and {@link BackupInfo} is its header.
+ *       BackupFile} verifies it, and {@link BackupInfo} is its header. A {@link BackupBundle} has
+ *       several namespaces.
  *   <li>Its state: {@link BackupSource}, {@code StoredState}, {@link LinkedSnapshot}.
  *   <li>Requests: each is a {@code BackupJob}, and those that overlap share their {@code
  *       StateCopies}. {@link BackupSaves} runs those of an application.

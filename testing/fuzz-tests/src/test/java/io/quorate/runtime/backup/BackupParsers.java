@@ -8,9 +8,11 @@ import io.quorate.fuzz.Samples;
 import io.quorate.fuzz.Scratch;
 import io.quorate.runtime.support.Fields;
 import io.quorate.runtime.support.StateWithCommands;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Backup files, and the state in those of applications. */
@@ -31,10 +33,21 @@ public final class BackupParsers {
                             Fields.bytes(out, Bytes.wrap(header));
                             Samples.VALUE.writeTo(out);
                         });
+        Bytes name = Fields.write(out -> out.writeUTF("default"));
+        Bytes bundle =
+                Fields.write(
+                        out -> {
+                            out.writeLong(BackupFormat.MAGIC);
+                            out.writeInt(BackupFormat.BUNDLE_VERSION);
+                            name.concat(hashed(unhashed)).writeTo(out);
+                            out.writeShort(0);
+                            out.write(BackupFormat.newHash().digest(name.toByteArray()));
+                        });
         return Parser.of(
                         () ->
                                 List.of(
                                         Parts.prefixed(0, hashed(unhashed)),
+                                        Parts.prefixed(0, bundle),
                                         Parts.prefixed(1, unhashed)),
                         BackupParsers::read)
                 .refusingWith(IOException.class);
@@ -46,7 +59,15 @@ public final class BackupParsers {
 
     private static BackupInfo read(Bytes input) throws IOException {
         Bytes content = Parts.kind(input) == 0 ? Parts.body(input) : hashed(Parts.body(input));
-        BackupFile backup = BackupFile.open(Scratch.file("backup", content), bytes -> {});
+        Path file = Scratch.file("backup", content);
+        BufferedInputStream in = new BufferedInputStream(Parts.stream(content));
+        BackupFile backup =
+                BackupBundle.isIn(in)
+                        ? BackupBundle.unpack(in, "backup", file.resolveSibling(""), bytes -> {})
+                                .values()
+                                .iterator()
+                                .next()
+                        : BackupFile.open(file, bytes -> {});
         try (InputStream state = backup.state(bytes -> {})) {
             if (Parser.unrefused(state::readAllBytes).length != backup.info().size()) {
                 throw new AssertionError("the state does not have the size of " + backup.info());
