@@ -7,7 +7,6 @@ import io.quorate.cli.command.Endpoints;
 import io.quorate.cli.command.Failure;
 import io.quorate.cli.command.NodeProgress;
 import io.quorate.cli.command.ProgressLine;
-import io.quorate.cli.command.UsageException;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClientConfig;
@@ -65,7 +64,7 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
         try (BackupOutput output = new BackupOutput(file, out)) {
             // Without a quorum, the download says what to do.
             List<Namespace> before = namespaces(true);
-            requireKnown(without, before);
+            NamespaceChoices.requireKnown(without, before);
             boolean hasSeveral = !chosen(before, without).isEmpty();
             BackupBundle.Writer bundle = new BackupBundle.Writer(output, hasSeveral);
             BackupInfo first =
@@ -104,16 +103,6 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
     private static IOException changed() {
         return new IOException(
                 "the backup is incomplete, since a namespace was created or deleted meanwhile; repeat it");
-    }
-
-    private static void requireKnown(List<String> names, List<Namespace> all) {
-        List<String> known = all.stream().map(Namespace::getName).toList();
-        for (String name : names) {
-            if (!known.contains(name)) {
-                throw new UsageException(
-                        "the cluster has no further namespace " + name + "; it has " + known);
-            }
-        }
     }
 
     /** A namespace that is not ready has had no writes, but may have data from a backup. */

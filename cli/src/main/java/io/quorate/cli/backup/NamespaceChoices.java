@@ -93,17 +93,23 @@ public final class NamespaceChoices {
         if (files.isEmpty() && leftOut.isEmpty()) {
             return;
         }
-        List<String> saved =
-                CatalogInBackup.read(backup).getNamespacesList().stream()
-                        .map(Namespace::getName)
-                        .toList();
-        for (String name : Iterables.concat(files.keySet(), leftOut)) {
-            if (!saved.contains(name)) {
-                throw new UsageException(
-                        "the saved cluster has no further namespace " + name + "; it has " + saved);
-            }
-            if (files.containsKey(name) && leftOut.contains(name)) {
+        requireKnown(
+                Iterables.concat(files.keySet(), leftOut),
+                CatalogInBackup.read(backup).getNamespacesList());
+        for (String name : leftOut) {
+            if (files.containsKey(name)) {
                 throw new UsageException("both " + WITH + " and " + WITHOUT + " name " + name);
+            }
+        }
+    }
+
+    /** Refuses an option that names none of a cluster's further namespaces. */
+    public static void requireKnown(Iterable<String> names, List<Namespace> all) {
+        List<String> known = all.stream().map(Namespace::getName).toList();
+        for (String name : names) {
+            if (!known.contains(name)) {
+                throw new UsageException(
+                        "the cluster has no further namespace " + name + "; it has " + known);
             }
         }
     }

@@ -67,6 +67,10 @@ abstract class ArchiveCommand extends BaseCommand {
         return parent.endpoints().isNarrowed();
     }
 
+    final List<String> without() {
+        return parent.without();
+    }
+
     final OptionalInt group() {
         return parent.endpoints().group();
     }

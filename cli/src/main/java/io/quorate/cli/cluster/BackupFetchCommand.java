@@ -7,10 +7,12 @@ import io.quorate.cli.backup.ArchiveOptions;
 import io.quorate.cli.backup.ArchivedCluster;
 import io.quorate.cli.backup.BackupOutput;
 import io.quorate.cli.backup.BackupStore;
+import io.quorate.cli.backup.NamespaceChoices;
 import io.quorate.cli.backup.NamespaceState;
 import io.quorate.cli.backup.RestorePointConverter;
 import io.quorate.cli.backup.ScratchFolder;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.cli.command.Uses;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.RestorePoint;
@@ -39,6 +41,7 @@ import picocli.CommandLine.Parameters;
             "  quorate cluster backup fetch s3://backups/shop before.backup --at 2027-01-31T14:05:09Z --identity backup.key",
             "  quorate cluster backup fetch backups - --at latest --identity backup.key | gzip > last.backup.gz"
         })
+@Uses({Uses.JSON, Uses.NAMESPACE, "--group", NamespaceChoices.WITHOUT})
 final class BackupFetchCommand extends ArchiveCommand {
     static final String AT_DESCRIPTION =
             "The state to rebuild: a time, such as 2027-01-31T14:05:09Z, a position, or 'latest'. A time without an offset is this machine's.";
@@ -63,6 +66,7 @@ final class BackupFetchCommand extends ArchiveCommand {
     public Integer call() throws IOException {
         String location = words.size() > 1 ? words.get(0) : null;
         Path file = Path.of(words.get(words.size() - 1));
+        List<String> without = without();
         try (BackupStore store = store(location);
                 BackupOutput output = new BackupOutput(file, out());
                 ScratchFolder scratch = new ScratchFolder(options.scratch())) {
@@ -74,8 +78,13 @@ final class BackupFetchCommand extends ArchiveCommand {
             List<String> leftOut = new ArrayList<>();
             if (!first.info().isApplication() && !isNarrowed()) {
                 NamespaceState.Source source = cluster.namespaces();
-                for (Namespace saved : CatalogInBackup.read(first).getNamespacesList()) {
-                    Optional<NamespaceState> state = find(source, saved);
+                List<Namespace> all = CatalogInBackup.read(first).getNamespacesList();
+                NamespaceChoices.requireKnown(without, all);
+                for (Namespace saved : all) {
+                    Optional<NamespaceState> state =
+                            saved.getEnding() || without.contains(saved.getName())
+                                    ? Optional.empty()
+                                    : find(source, saved);
                     if (state.isPresent()) {
                         further.put(saved.getName(), state.get().backup());
                     } else {
@@ -92,10 +101,10 @@ final class BackupFetchCommand extends ArchiveCommand {
     private static Optional<NamespaceState> find(NamespaceState.Source source, Namespace saved)
             throws IOException {
         try {
-            return saved.getEnding() ? Optional.empty() : source.find(saved);
+            return source.find(saved);
         } catch (IOException e) {
             throw new IOException(
-                    "namespace %s: %s%nNo file was written. To fetch the others, add --namespace for each, and for default"
+                    "namespace %1$s: %2$s%nNo file was written. To fetch only the others, add --without %1$s"
                             .formatted(saved.getName(), e.getMessage()),
                     e);
         }

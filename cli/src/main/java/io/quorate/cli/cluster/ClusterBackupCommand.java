@@ -56,7 +56,8 @@ final class ClusterBackupCommand extends ClusterCommand implements Subcommands.G
             names = NamespaceChoices.WITHOUT,
             paramLabel = "NAME",
             split = ",",
-            description = "Leaves out these namespaces, such as those that have lost their quorum.")
+            scope = ScopeType.INHERIT,
+            description = "Leaves out these namespaces, such as those that cannot be saved.")
     private List<String> without = new ArrayList<>();
 
     @Override
@@ -76,11 +77,9 @@ final class ClusterBackupCommand extends ClusterCommand implements Subcommands.G
         Optional<String> namespace = endpoints().namespace();
         LiveBackup backup = new LiveBackup(endpoints(), local, out(), err());
         boolean isWhole = !endpoints().isNarrowed();
-        if (!isWhole) {
-            given().refuse("is for a backup of all namespaces", NamespaceChoices.WITHOUT);
-        }
+        List<String> leftOut = without();
         LiveBackup.Saved saved =
-                isWhole ? backup.saveAll(without, file) : backup.saveOne(namespace, file);
+                isWhole ? backup.saveAll(leftOut, file) : backup.saveOne(namespace, file);
         BackupInfo info = saved.first();
         String text =
                 "saved %s as of position %s in %s%s"
@@ -95,6 +94,15 @@ final class ClusterBackupCommand extends ClusterCommand implements Subcommands.G
         }
         (BackupOutput.isPipe(file) ? err() : out()).println(json() ? json : text);
         return ExitCode.DONE;
+    }
+
+    /** The namespaces that {@code --without} names. */
+    List<String> without() {
+        if (!without.isEmpty() && endpoints().isNarrowed()) {
+            throw new UsageException(
+                    NamespaceChoices.WITHOUT + " is for a backup of all namespaces");
+        }
+        return without;
     }
 
     /** Adds the further namespaces that a file has, and those that it lacks. */

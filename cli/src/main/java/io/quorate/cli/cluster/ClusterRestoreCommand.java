@@ -137,7 +137,7 @@ final class ClusterRestoreCommand extends ClusterCommand {
                                 "--set",
                                 NamespaceChoices.WITH,
                                 NamespaceChoices.WITHOUT);
-                restoreApplication(folders, read(Optional.empty(), temporary).first());
+                restoreApplication(folders, read(Optional.empty(), temporary));
             } else if (configFile != null) {
                 given().refuse("is for an application's --data", SET_ASIDE, "--group");
                 restoreServer(
@@ -192,7 +192,11 @@ final class ClusterRestoreCommand extends ClusterCommand {
         return archive.of().contains("/") ? OptionalInt.empty() : endpoints().group();
     }
 
-    private void restoreApplication(DataFolders folders, BackupFile backup) throws IOException {
+    private void restoreApplication(DataFolders folders, BackupInput input) throws IOException {
+        if (!input.further().isEmpty()) {
+            throw BackupFile.ofServer(input.name());
+        }
+        BackupFile backup = input.first();
         BackupInfo info = backup.info();
         int group = endpoints().group().orElse(info.group());
         folders.restore(backup, group, setsAside);

@@ -314,6 +314,8 @@ class WholeClusterRestoreTest {
             assertThat(next.config(1).dataDirectory()).doesNotExist();
             assertThat(fetch("--at " + idle).exit()).isOne();
             assertThat(directory.resolve("fetched")).doesNotExist();
+            assertThat(succeeded(fetch("--without shop --at " + idle)).out())
+                    .contains("left out: shop");
 
             assertThat(succeeded(restore(next, "--at latest")).out())
                     .containsPattern("shop reaches .* LACKS")

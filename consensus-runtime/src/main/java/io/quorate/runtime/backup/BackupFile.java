@@ -64,7 +64,7 @@ public final class BackupFile {
             }
             int version = in.readInt();
             if (version == BackupFormat.BUNDLE_VERSION) {
-                throw ofServer(file);
+                throw ofServer(file.toString());
             }
             if (version != BackupFormat.VERSION) {
                 throw new IOException(
@@ -119,7 +119,7 @@ public final class BackupFile {
     public BackupFile requireKind(boolean isApplication) throws IOException {
         if (info().isApplication() != isApplication) {
             throw isApplication
-                    ? ofServer(file)
+                    ? ofServer(file.toString())
                     : new IOException(
                             file
                                     + " is a backup of an application, not of the key-value server;"
@@ -128,7 +128,8 @@ public final class BackupFile {
         return this;
     }
 
-    private static IOException ofServer(Path file) {
+    /** The refusal of the server's backup for an application. */
+    public static IOException ofServer(String file) {
         return new IOException(
                 file
                         + " is a backup of the key-value server, not of an application;"
