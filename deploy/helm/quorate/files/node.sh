@@ -69,7 +69,7 @@ restore)
     fi
     ;;
 receive)
-    restore -
+    restore - "$@"
     touch /tmp/received
     ;;
 *) fail "usage: node.sh serve | restore | receive" ;;

@@ -86,7 +86,7 @@ public final class FolderStore implements ObjectStore {
                 });
     }
 
-    /** The folder may be on a node's disk, if only because another one is not mounted. */
+    /** The folder may be on a node's disk. */
     private void requireRoom(int bytes) throws IOException {
         long kept =
                 Math.min(FREE_BYTES_KEPT_MAX, root.toFile().getTotalSpace() / FREE_SHARE_DIVISOR);
