@@ -23,8 +23,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Appends each command to a text in a file, under the released interface, so that it runs with the
- * jars of any release. Its canonical form has its session rows, as an application's may.
+ * Appends each command to a text in a file, as a plain {@link DurableStateMachine}. Its canonical
+ * form has its session rows, as an application's may.
  */
 class PlainLetters implements DurableStateMachine, CanonicalState {
 

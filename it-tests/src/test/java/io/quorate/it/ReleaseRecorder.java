@@ -55,8 +55,11 @@ final class ReleaseRecorder {
 
     /** Copies the recorded folders of a release into {@code folder}. */
     static void unpack(Release release, Path folder) throws IOException {
-        try (ZipInputStream zip =
-                new ZipInputStream(Files.newInputStream(release.record().resolve("data.zip")))) {
+        unpack(release.record().resolve("data.zip"), folder);
+    }
+
+    static void unpack(Path archive, Path folder) throws IOException {
+        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(archive))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path file = folder.resolve(entry.getName());
                 if (entry.isDirectory()) {

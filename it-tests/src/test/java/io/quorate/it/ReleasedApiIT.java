@@ -11,8 +11,10 @@ import japicmp.model.JApiBehavior;
 import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
+import japicmp.model.JApiCompatibilityChangeType;
 import japicmp.model.JApiConstructor;
 import japicmp.model.JApiField;
+import japicmp.model.JApiMethod;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Set;
 import java.util.stream.Stream;
 import javassist.CtClass;
 import javassist.Modifier;
@@ -29,28 +31,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * japicmp compares the Java API with that of the last release, for compiled programs and for
- * sources. The release's own Javadoc says what is internal, so nothing can be made so afterwards.
+ * japicmp compares what the manual of the last release shows of the Java API with this build, for
+ * compiled programs and for sources. A break passes only if the changelog names it.
  */
 @Tag("slow")
 class ReleasedApiIT {
 
-    /** The classes that {@code docs/VERSIONS.md} promises, unless they are internal. */
-    private static final Pattern PROMISED =
-            Pattern.compile(
-                    """
-                    (?x) io\\.quorate\\.(
-                        api\\.(?!library\\.|AdminPortProvider|ReplicaRuntime).*
-                      | runtime(\\.(core|generation|host|node|repair|session|storage))?\\.[A-Z].*
-                      | runtime\\.restore\\.Backups(\\$.*)?
-                      | kv(\\.(client|grpc|thrift|protocol|protocol\\.batch|health|v1|program|state|rocksdb))?\\.[A-Z].*
-                      | (admin\\.v1|transport|spring|micrometer)\\..*
-                      | bench\\.Bench
-                      | testkit\\.(?!people\\.|skew\\.).*
-                    )""");
+    /**
+     * @param name that of the member, or the simple name of the type
+     */
+    private record Break(String type, String name, JApiCompatibilityChangeType change) {}
 
     @Test
-    void nothingThatTheLastReleasePromisedIsGoneOrChanged() throws Exception {
+    void whatTheLastReleasesManualShowsIsNeitherGoneNorChanged() throws Exception {
         Path released = Release.last().checkout();
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.setAccessModifier(AccessModifier.PROTECTED);
@@ -60,16 +53,18 @@ class ReleasedApiIT {
                                 System.getProperty("java.class.path")
                                         .split(File.pathSeparator, -1)));
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
+        ShownApi shown = new ShownApi(released);
         List<JApiClass> promised =
                 new JarArchiveComparator(options)
                         .compare(jarsIn(released), jarsIn(Checkout.root())).stream()
                                 .filter(type -> type.getOldClass().isPresent())
-                                .filter(
-                                        type ->
-                                                PROMISED.matcher(type.getFullyQualifiedName())
-                                                        .matches())
+                                .filter(type -> shown.has(type.getFullyQualifiedName()))
+                                .filter(ReleasedApiIT::isVisible)
                                 .toList();
-        InternalMarks marks = new InternalMarks(Checkout.modules(released).values());
+        String changelog = Files.readString(Checkout.root().resolve("CHANGELOG.md"));
+        Set<String> announced =
+                ShownApi.namesInPage(
+                        changelog.substring(0, changelog.indexOf("\n## " + Release.last())));
 
         assertThat(promised)
                 .extracting(JApiClass::getFullyQualifiedName)
@@ -77,7 +72,12 @@ class ReleasedApiIT {
                         "io.quorate.api.Replica",
                         "io.quorate.kv.client.KvClient",
                         "io.quorate.testkit.engine.EngineTck");
-        assertThat(promised.stream().flatMap(type -> breaks(type, marks))).isEmpty();
+        assertThat(
+                        promised.stream()
+                                .flatMap(type -> breaks(type, shown))
+                                .filter(found -> !announced.contains(found.name)))
+                .as("breaks whose names are in no upgrade step of the changelog")
+                .isEmpty();
     }
 
     private static List<JApiCmpArchive> jarsIn(Path checkout) throws IOException {
@@ -101,31 +101,33 @@ class ReleasedApiIT {
         return jars;
     }
 
-    private static Stream<String> breaks(JApiClass type, InternalMarks marks) {
+    private static Stream<Break> breaks(JApiClass type, ShownApi shown) {
         String name = type.getFullyQualifiedName();
-        if ((type.isBinaryCompatible() && type.isSourceCompatible())
-                || !isVisible(type)
-                || marks.cover(name)) {
-            return Stream.empty();
+        String simpleName = ShownApi.simpleNameOf(name);
+        List<Break> found = new ArrayList<>();
+        describe(name, simpleName, type, found);
+        if (type.getChangeStatus() == JApiChangeStatus.REMOVED) {
+            return found.stream();
         }
-        List<String> found = new ArrayList<>();
-        List<JApiCompatibility> parts = new ArrayList<>(List.of(type, type.getSuperclass()));
-        parts.addAll(type.getInterfaces());
-        parts.forEach(part -> describe(name, part, found));
         for (JApiField field : type.getFields()) {
-            if (!marks.cover(name, field.getName())) {
-                describe(name + "#" + field.getName(), field, found);
+            if (shown.has(name, field.getName())) {
+                describe(name, field.getName(), field, found);
             }
         }
-        for (JApiBehavior call :
-                Stream.concat(type.getMethods().stream(), type.getConstructors().stream())
-                        .toList()) {
-            String member =
-                    (call instanceof JApiConstructor ? "<init>" : call.getName())
-                            + "/"
-                            + call.getParameters().size();
-            if (!marks.cover(name, member) && !isNewAccessor(name, call) && !wasHidden(call)) {
-                describe(name + "#" + member, call, found);
+        for (JApiConstructor constructor : type.getConstructors()) {
+            if (shown.isConstructed(name) && !wasHidden(constructor)) {
+                describe(name, simpleName, constructor, found);
+            }
+        }
+        for (JApiMethod method : type.getMethods()) {
+            // A new method can break only a class that implements the type.
+            boolean matters =
+                    method.getChangeStatus() == JApiChangeStatus.NEW
+                            ? shown.isImplemented(name)
+                            : shown.hasMethod(name, method.getName(), method.getParameters().size())
+                                    && !wasHidden(method);
+            if (matters) {
+                describe(name, method.getName(), method, found);
             }
         }
         return found.stream();
@@ -139,11 +141,6 @@ class ReleasedApiIT {
                                 old == AccessModifier.PRIVATE
                                         || old == AccessModifier.PACKAGE_PROTECTED)
                 .isPresent();
-    }
-
-    /** Protobuf adds these for a new field, to an interface that only its classes implement. */
-    private static boolean isNewAccessor(String type, JApiBehavior call) {
-        return type.endsWith("OrBuilder") && call.getChangeStatus() == JApiChangeStatus.NEW;
     }
 
     /** A class file calls a nested class public even if the class around it is not. */
@@ -163,9 +160,10 @@ class ReleasedApiIT {
         }
     }
 
-    private static void describe(String name, JApiCompatibility part, List<String> found) {
+    private static void describe(
+            String type, String name, JApiCompatibility part, List<Break> found) {
         part.getCompatibilityChanges().stream()
                 .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
-                .forEach(change -> found.add(name + ": " + change.getType()));
+                .forEach(change -> found.add(new Break(type, name, change.getType())));
     }
 }

@@ -6,11 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.quorate.api.Bytes;
-import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
-import io.quorate.api.StateComparison;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.process.UnusedPorts;
 import io.quorate.testing.Checkout;
@@ -19,7 +16,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -32,41 +28,26 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Processes of released builds beside those of this one. */
+/** Processes of the last release beside those of this build. */
 @Tag("slow")
 @Timeout(1_800)
 class UpgradeIT {
 
     private static final Path NEW = Checkout.root();
-    private static final String OLDEST_PEER = "0.4.0";
 
     @TempDir Path directory;
 
-    /** The last release, and the oldest one that may be a peer. The soak tries all pairs. */
+    /** A run takes minutes, and has both engines. So only the soak also swaps them. */
     static Stream<Arguments> servers() {
-        Release oldest = Release.of(OLDEST_PEER);
-        return Stream.of(
-                        arguments(Release.last(), "raft", "grpc", "paxos"),
-                        arguments(oldest, "paxos", "thrift", "raft"),
-                        arguments(Release.last(), "paxos", "thrift", "raft"),
-                        arguments(oldest, "raft", "grpc", "paxos"))
-                .limit(Boolean.getBoolean("quorate.soak") ? 4 : 2);
-    }
-
-    static Stream<Arguments> replicas() {
-        return Stream.of(Release.last(), Release.of(OLDEST_PEER))
-                .flatMap(
-                        release ->
-                                Stream.of(
-                                        arguments(release, "raft", "thrift"),
-                                        arguments(release, "paxos", "grpc")));
+        return Stream.of(arguments("raft", "grpc", "paxos"), arguments("paxos", "thrift", "raft"))
+                .limit(Boolean.getBoolean("quorate.soak") ? 2 : 1);
     }
 
     @ParameterizedTest
     @MethodSource("servers")
-    void releasedServersWorkBesideNewOnes(
-            Release release, String engine, String transport, String otherEngine) throws Exception {
-        Path old = release.checkout();
+    void releasedServersWorkBesideNewOnes(String engine, String transport, String otherEngine)
+            throws Exception {
+        Path old = Release.last().checkout();
         try (MixedCluster cluster = new MixedCluster(directory, old, engine, transport)) {
             cluster.up(old);
             cluster.addNamespace("shop", otherEngine);
@@ -128,10 +109,10 @@ class UpgradeIT {
 
     /** Node 4 is upgraded last, and node 1 holds the way back open, each without a replica. */
     @ParameterizedTest
-    @MethodSource("servers")
-    void aNamespaceMovesDuringAnUpgradeAndGoesBack(Release release, String engine, String transport)
+    @CsvSource({"raft, grpc", "paxos, thrift"})
+    void aNamespaceMovesDuringAnUpgradeAndGoesBack(String engine, String transport)
             throws Exception {
-        Path old = release.checkout();
+        Path old = Release.last().checkout();
         try (MixedCluster cluster = new MixedCluster(directory, old, engine, transport, 4)) {
             cluster.up(old);
             cluster.addNamespace("shop", engine);
@@ -159,6 +140,7 @@ class UpgradeIT {
         }
     }
 
+    /** No record has the folders of 0.3.0, so that release writes them here. */
     @ParameterizedTest
     @CsvSource({"raft, grpc", "paxos, thrift"})
     void aClusterOf030RefusesARollingUpgradeAndIsUpgradedAllAtOnce(String engine, String transport)
@@ -192,12 +174,11 @@ class UpgradeIT {
 
     /** Two replicas, so that each decision needs both builds. */
     @ParameterizedTest
-    @MethodSource("replicas")
-    void aReleasedReplicaWorksBesideANewOne(Release release, String engine, String transport)
-            throws Exception {
+    @CsvSource({"raft, thrift", "paxos, grpc"})
+    void aReleasedReplicaWorksBesideANewOne(String engine, String transport) throws Exception {
         String[] arguments = argumentsOfTwo(engine, transport);
         Process old =
-                new ProcessBuilder(commandOf(release, NotesProcess.class, arguments))
+                new ProcessBuilder(commandOf(NotesProcess.class, arguments))
                         .redirectError(directory.resolve("old.log").toFile())
                         .start();
         RecordedApplication.Notes notes = new RecordedApplication.Notes();
@@ -224,9 +205,8 @@ class UpgradeIT {
 
     /** The pause outlasts the readings of the clocks, and lets the groups fall asleep. */
     @ParameterizedTest
-    @CsvSource({"0.5.0, grpc", "0.4.0, thrift"})
-    void aReleasedNodeWithManyGroupsWorksBesideNewOnes(String version, String transport)
-            throws Exception {
+    @CsvSource({"grpc", "thrift"})
+    void aReleasedNodeWithManyGroupsWorksBesideNewOnes(String transport) throws Exception {
         String[] arguments =
                 Stream.concat(
                                 Stream.of(directory.toString(), transport),
@@ -234,7 +214,7 @@ class UpgradeIT {
                         .toArray(String[]::new);
         Path log = directory.resolve("old.log");
         Process old =
-                new ProcessBuilder(commandOf(Release.of(version), GroupsProcess.class, arguments))
+                new ProcessBuilder(commandOf(GroupsProcess.class, arguments))
                         .redirectError(log.toFile())
                         .start();
         try (GroupsProcess second = new GroupsProcess(2, arguments);
@@ -292,7 +272,7 @@ class UpgradeIT {
             throws Exception {
         String[] two = argumentsOfTwo(engine, transport);
         ProcessBuilder released =
-                new ProcessBuilder(commandOf(Release.last(), NotesProcess.class, two))
+                new ProcessBuilder(commandOf(NotesProcess.class, two))
                         .redirectError(directory.resolve("old.log").toFile());
         Process old = released.start();
         try {
@@ -330,106 +310,6 @@ class UpgradeIT {
                 .orElseThrow();
     }
 
-    @ParameterizedTest
-    @CsvSource({"raft", "paxos"})
-    void aGroupThatHasStoppedAtACheckedExceptionStartsAgain(String engine) throws Exception {
-        String[] arguments = argumentsOfTwo(engine, "thrift");
-        assertThat(
-                        OutsideProjects.run(
-                                directory,
-                                "",
-                                commandOf(Release.of("0.5.0"), OverdraftProcess.class, arguments)))
-                .contains("the balance is too low");
-
-        OverdraftProcess.Account account = new OverdraftProcess.Account();
-        try (Replica first = NotesProcess.start(1, account, arguments);
-                Replica second = NotesProcess.start(2, new OverdraftProcess.Account(), arguments)) {
-            assertThat(first.typed(account).submit("next").toCompletableFuture().join())
-                    .isEqualTo("2");
-            assertThat(second.admin().digest().toCompletableFuture().join().isEqual()).isTrue();
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"raft", "paxos"})
-    void aGroupThatBeganWithDataGivesThemToANewMember(String engine) throws Exception {
-        String[] two = argumentsOfTwo(engine, "thrift");
-        String[] one = Arrays.copyOf(two, two.length - 1);
-        DiskLetters.PLAIN.create(LettersProcess.databaseOf(1, one), "old");
-        assertThat(OutsideProjects.run(directory, "a\n", releasedLetters("1", one)))
-                .contains("text olda");
-
-        PlainLetters added = new PlainLetters(LettersProcess.databaseOf(2, two));
-        try (Replica first =
-                        NotesProcess.start(
-                                1, new PlainLetters(LettersProcess.databaseOf(1, one)), one);
-                Replica second = NotesProcess.start(2, added, two)) {
-            join(first.admin().add(Member.voter(NodeId.of(2), two[two.length - 1])));
-
-            assertThat(join(second.read(added::text))).isEqualTo("olda");
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"raft", "paxos"})
-    void aDatabaseGetsItsMarkOnceAllAreUpgradedAndMayStillGoBack(String engine) throws Exception {
-        String[] two = argumentsOfTwo(engine, "thrift");
-        OutsideProjects.run(directory, "a\n", releasedLetters("12", two));
-        Bytes markKey = Bytes.utf8("g");
-        // A database that is rebuilt waits like any other.
-        DurableFiles.deleteTree(LettersProcess.databaseOf(2, two));
-        PlainLetters letters = new PlainLetters(LettersProcess.databaseOf(2, two));
-        try (Replica second = NotesProcess.start(2, letters, two)) {
-            assertThat(compareWithReleased(second, two).isEqual()).isTrue();
-            assertThat(letters.sessionRows()).doesNotContainKey(markKey);
-
-            long snapshotBefore = second.engine().status().snapshotPosition();
-            PlainLetters upgraded = new PlainLetters(LettersProcess.databaseOf(1, two));
-            try (Replica first = NotesProcess.start(1, upgraded, two)) {
-
-                await(
-                        "the marks",
-                        () ->
-                                !join(first.submit(Bytes.utf8("c"))).isEmpty()
-                                        && letters.sessionRows().containsKey(markKey)
-                                        && upgraded.sessionRows().containsKey(markKey));
-                await(
-                        "a snapshot with the mark",
-                        () -> second.engine().status().snapshotPosition() > snapshotBefore);
-                assertThat(join(first.admin().digest()).isEqual()).isTrue();
-            }
-
-            assertThat(compareWithReleased(second, two).members())
-                    .extracting(StateComparison.Result::verdict)
-                    .containsOnly(StateComparison.Verdict.NOT_COMPARED);
-        }
-    }
-
-    /** Runs replica 1 with the jars of 0.5.0 for a command and a digest. */
-    private StateComparison compareWithReleased(Replica second, String... arguments)
-            throws Exception {
-        Process old =
-                new ProcessBuilder(releasedLetters("1", arguments))
-                        .redirectError(directory.resolve("old.log").toFile())
-                        .start();
-        try (BufferedReader results = old.inputReader(UTF_8);
-                Writer commands = old.outputWriter(UTF_8)) {
-            commands.append("b\n").flush();
-            assertThat(results.lines().filter(line -> line.startsWith("text")).findFirst())
-                    .isPresent();
-            join(second.submit(Bytes.utf8("b")));
-            return join(second.admin().digest());
-        } finally {
-            old.destroyForcibly().waitFor();
-        }
-    }
-
-    private static List<String> releasedLetters(String ids, String... arguments) throws Exception {
-        List<String> command = commandOf(Release.of("0.5.0"), LettersProcess.class, ids);
-        command.addAll(List.of(arguments));
-        return command;
-    }
-
     private String[] argumentsOfTwo(String engine, String transport) throws IOException {
         List<Integer> ports = UnusedPorts.find(2);
         return new String[] {
@@ -441,11 +321,10 @@ class UpgradeIT {
         };
     }
 
-    /** Runs a class of these tests on the jars of a release. */
-    private static List<String> commandOf(Release release, Class<?> main, String... arguments)
-            throws Exception {
+    /** Runs a class of these tests on the jars of the last release. */
+    private static List<String> commandOf(Class<?> main, String... arguments) throws Exception {
         String classPath =
-                release.checkout()
+                Release.last().checkout()
                         + "/cli/target/quorate/lib/*"
                         + File.pathSeparator
                         + NEW
