@@ -142,6 +142,21 @@ class CompareCommandTest {
                 .doesNotContain("is better");
     }
 
+    /** With the seeds 1 to 3, Multi-Paxos happens to replace a dead machine 25 % sooner. */
+    @Test
+    void aRealDifferenceIsMarkedAndOneByChanceIsNot() {
+        Ran ran =
+                run("compare", "--rtt=1-2=10ms,1-3=70ms,2-3=80ms", "--sync=2ms", "--outstanding=1");
+
+        assertThat(ran.out.lines().filter(line -> line.startsWith("fail-over pause ")))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("a dead process").endsWith("differs"),
+                        line ->
+                                assertThat(line)
+                                        .contains("a dead machine")
+                                        .doesNotContain("differs"));
+    }
+
     /** The cores of Raft, as another project would bring its own. */
     @Test
     void aContenderRunsWithItsOwnSettings() {

@@ -51,7 +51,7 @@ public final class CompareCommand implements Callable<Integer> {
             List.of(
                     "Not modelled: the work of processors, beyond 50 µs for a task and 10 µs for a caller, so neither a state machine nor the capacity that they allow; the overhead of a transport; jitter and TCP's slow start. 'quorate bench' has the first two.",
                     "Callers are at the leader, and find a new one at once. A request counts from when it was due, also during an outage.",
-                    "A difference counts if its whole interval of 99 % confidence, over the seeds, is more than 2 % from 1; more --times find smaller ones.");
+                    "A difference counts if its whole interval of 99.99 % confidence, over the seeds, is more than 2 % from 1; more --times find smaller ones.");
 
     @Option(
             names = "--course",
@@ -63,7 +63,10 @@ public final class CompareCommand implements Callable<Integer> {
             names = "--times",
             paramLabel = "N",
             defaultValue = "3",
-            description = "How often each engine runs each course (default ${DEFAULT-VALUE}).")
+            description =
+                    "How often each engine runs each course at least (default ${DEFAULT-VALUE}). A course that hints at a difference runs at least "
+                            + CourseResult.RUNS_AFTER_HINT
+                            + " times.")
     private int times;
 
     @Option(names = "--json", description = "Prints the results as JSON.")

@@ -9,7 +9,6 @@ import io.quorate.testkit.race.Race;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.LongStream;
 
 /**
  * How the engines did in one course. The names of the components are the JSON format.
@@ -18,7 +17,17 @@ import java.util.stream.LongStream;
  */
 record CourseResult(String course, Answer answer, List<Row> results) {
 
-    static final double CONFIDENCE = 0.99;
+    /**
+     * What a difference needs. It is so high because a report has dozens of figures, and every
+     * report has the same seeds: a user cannot expose a chance difference by running it again.
+     */
+    private static final double CONFIDENCE = 0.9999;
+
+    /** A difference with this confidence is worth more runs. */
+    private static final double HINT_CONFIDENCE = 0.99;
+
+    /** How often a course runs at least, if its first runs only hint at a difference. */
+    static final int RUNS_AFTER_HINT = 6;
 
     /**
      * The figures of one engine, over all runs.
@@ -43,13 +52,23 @@ record CourseResult(String course, Answer answer, List<Row> results) {
             double worstReplacementMillis) {}
 
     /** The runs of one engine, with the seeds from 1 on. */
-    private record Runs(String name, List<Finish> finishes) {
+    private record Runs(Entrants.Entry entry, List<Finish> finishes) {
+
+        String name() {
+            return entry.candidate().name();
+        }
+
+        void extendTo(int count, Course course) {
+            for (long seed = finishes.size() + 1L; seed <= count; seed++) {
+                finishes.add(Race.runOnce(course, entry.entrant(), seed));
+            }
+        }
 
         Row row() {
             Finish sum = new Finish();
             finishes.forEach(sum::add);
             return new Row(
-                    name,
+                    name(),
                     sum.latencyMillis(0.5),
                     sum.latencyMillis(0.99),
                     sum.gapMillis(0.5),
@@ -76,46 +95,28 @@ record CourseResult(String course, Answer answer, List<Row> results) {
                                                 ? Double.POSITIVE_INFINITY
                                                 : finish.gapMillis(1);
                     };
-            return new Finding.Series(name, finishes.stream().map(figure::applyAsDouble).toList());
+            return new Finding.Series(
+                    name(), finishes.stream().map(figure::applyAsDouble).toList());
         }
     }
 
-    /** Runs the course, and compares each two engines in these aspects, seed by seed. */
+    /**
+     * Runs the course, and compares each two engines in these aspects, seed by seed.
+     *
+     * @param times the least number of runs
+     */
     static CourseResult of(
             String name,
             Course course,
             List<Entrants.Entry> entries,
             int times,
             List<Aspect> aspects) {
-        List<Runs> all =
-                entries.stream()
-                        .map(
-                                entry ->
-                                        new Runs(
-                                                entry.candidate().name(),
-                                                LongStream.rangeClosed(1, times)
-                                                        .mapToObj(
-                                                                seed ->
-                                                                        Race.runOnce(
-                                                                                course,
-                                                                                entry.entrant(),
-                                                                                seed))
-                                                        .toList()))
-                        .toList();
-        List<Finding> findings = new ArrayList<>();
-        for (int i = 0; i < all.size(); i++) {
-            for (Runs right : all.subList(i + 1, all.size())) {
-                for (Aspect aspect : aspects) {
-                    Finding.of(
-                                    aspect,
-                                    name,
-                                    all.get(i).series(aspect),
-                                    right.series(aspect),
-                                    CONFIDENCE)
-                            .ifPresent(findings::add);
-                }
-            }
+        List<Runs> all = entries.stream().map(entry -> new Runs(entry, new ArrayList<>())).toList();
+        all.forEach(runs -> runs.extendTo(times, course));
+        if (hasHint(name, all, aspects)) {
+            all.forEach(runs -> runs.extendTo(RUNS_AFTER_HINT, course));
         }
+        List<Finding> findings = compare(name, all, aspects, CONFIDENCE);
         List<Row> rows = all.stream().map(Runs::row).toList();
         List<String> problems =
                 rows.stream()
@@ -136,5 +137,41 @@ record CourseResult(String course, Answer answer, List<Row> results) {
                         problems,
                         List.of()),
                 rows);
+    }
+
+    /**
+     * Whether the runs suggest a difference that they do not prove. One without a ratio has no
+     * proof.
+     */
+    private static boolean hasHint(String name, List<Runs> all, List<Aspect> aspects) {
+        List<Finding> hinted = compare(name, all, aspects, HINT_CONFIDENCE);
+        List<Finding> strict = compare(name, all, aspects, CONFIDENCE);
+        for (int i = 0; i < hinted.size(); i++) {
+            Finding confirmation = strict.get(i);
+            if (hinted.get(i).better() != null
+                    && (confirmation.better() == null || confirmation.ratio() == null)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static List<Finding> compare(
+            String name, List<Runs> all, List<Aspect> aspects, double confidence) {
+        List<Finding> findings = new ArrayList<>();
+        for (int i = 0; i < all.size(); i++) {
+            for (Runs right : all.subList(i + 1, all.size())) {
+                for (Aspect aspect : aspects) {
+                    Finding.of(
+                                    aspect,
+                                    name,
+                                    all.get(i).series(aspect),
+                                    right.series(aspect),
+                                    confidence)
+                            .ifPresent(findings::add);
+                }
+            }
+        }
+        return findings;
     }
 }
