@@ -34,6 +34,14 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
     }
 
     /**
+     * As {@link #requiresTimers}, for a decoded command. By default, every command may set a timer
+     * if {@code onGroupTimer} is overridden.
+     */
+    protected boolean timersRequiredBy(C command) {
+        return TimerHandlers.isDeclaredBy(getClass(), "onGroupTimer");
+    }
+
+    /**
      * Declares a query, which remote callers and {@link TypedReplica#query} can then ask for. Call
      * it in the constructor.
      *
@@ -68,6 +76,11 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
     @Override
     public final int requiredVersionOf(Bytes command) {
         return versionRequiredBy(commands.decode(command));
+    }
+
+    @Override
+    public final boolean requiresTimers(Bytes command) {
+        return timersRequiredBy(commands.decode(command));
     }
 
     @Override

@@ -13,8 +13,8 @@ import java.util.Optional;
  *
  * <p>A group has timers, and a time for {@linkplain Replica#propose proposed} commands, once every
  * member has declared a version. In a new group, that is so from the first command on. In one that
- * began without versions, let the commands that set timers {@linkplain
- * VersionedStateMachine#requiredVersionOf require} a version.
+ * began without versions, a replica refuses the commands that {@linkplain
+ * VersionedStateMachine#requiresTimers may set timers} until then.
  */
 public interface GroupContext {
 
@@ -32,7 +32,9 @@ public interface GroupContext {
      * Sets a timer that fires once, no sooner than after {@code delay}. It replaces the timer with
      * the same name.
      *
-     * @return false if the group has no timers yet, so that nothing was set
+     * @return false if the group has no timers yet, so that nothing was set. That happens only for
+     *     a command that a replica with older code has accepted, or that is declared to {@linkplain
+     *     VersionedStateMachine#requiresTimers set none}
      */
     boolean setTimer(String name, Duration delay);
 

@@ -33,6 +33,18 @@ public interface VersionedStateMachine extends StateMachine {
     }
 
     /**
+     * Whether this command may set a timer. A group that began without versions has no timers until
+     * every member has declared one, and refuses such a command until then, as if it required
+     * version 1. Only the replica that submits the command asks this, on any thread, so it must not
+     * read the state.
+     *
+     * <p>By default, every command may set a timer if {@link #applyGroupTimer} is overridden.
+     */
+    default boolean requiresTimers(Bytes command) {
+        return TimerHandlers.isDeclaredBy(getClass(), "applyGroupTimer");
+    }
+
+    /**
      * The lowest version that can load the snapshots of this one; a constant. Replicas below it
      * stop at such a snapshot, as do those below {@link GroupContext#versionInUse}. So the default
      * of 0 suits a state machine that changes the form of its snapshots only once its version is in

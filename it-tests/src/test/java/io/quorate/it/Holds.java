@@ -35,6 +35,11 @@ class Holds extends TypedStateMachine<String, String> {
     }
 
     @Override
+    protected boolean timersRequiredBy(String command) {
+        return !command.equals("old") && super.timersRequiredBy(command);
+    }
+
+    @Override
     protected String execute(String command) {
         String[] words = command.split(" ", -1);
         return switch (words[0]) {

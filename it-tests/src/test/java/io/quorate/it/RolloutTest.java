@@ -11,11 +11,14 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.MemberVersions;
 import io.quorate.api.NodeId;
+import io.quorate.api.TypedReplica;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -141,9 +144,29 @@ class RolloutTest {
         List.of(3, 2, 1).forEach(group::stop);
         List.of(1, 2).forEach(id -> start(id, 2));
 
-        assertThat(submit(1, "hold a 0")).isEqualTo("false");
+        assertThatThrownBy(() -> submit(1, "hold a 0")).satisfies(RolloutTest::lacksAtNode3);
         assertThatThrownBy(() -> submit(1, "new")).satisfies(RolloutTest::lacksAtNode3);
-        assertThat(submit(2, "hold a 0")).isEqualTo("false");
+        assertThat(submit(2, "old")).isEqualTo("old");
+        assertThat(versionsAt(2).inUse()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft", "paxos"})
+    void aCommandThatMaySetATimerIsRefusedUntilItsTimerWouldFire(String engine) throws IOException {
+        create(engine, 0);
+        restart(1, 1);
+        TypedReplica<String, String> upgraded = group.replica(1).typed(holds.get(1));
+        List<CompletionStage<String>> refused =
+                IntStream.range(0, 50).mapToObj(i -> upgraded.submit("hold a 0")).toList();
+        assertThat(submit(1, "old")).isEqualTo("old");
+        for (CompletionStage<String> result : refused) {
+            assertThatThrownBy(() -> join(result)).satisfies(RolloutTest::lacksAtNode3);
+        }
+
+        restart(2, 1);
+        restart(3, 1);
+        assertThat(submit(3, "hold b 0")).isEqualTo("true");
+        await("the timer", () -> holds.get(1).names().equals(List.of("b")));
     }
 
     @Test

@@ -199,7 +199,8 @@ public final class CallerRelay {
                     return attempts.send(session, call.sequence(), bytes, encoder)
                             .whenComplete((applied, failure) -> closeExcess());
                 };
-        return admit(false, bytes, () -> versioning.whenAllowed(requiredVersion, send))
+        int awaited = versioning.awaitedBy(call.command(), requiredVersion);
+        return admit(false, bytes, () -> versioning.whenAllowed(awaited, send))
                 .thenCompose(applied -> positioned(resultOf(applied.outcome(), key), applied));
     }
 

@@ -119,12 +119,26 @@ final class ReplicatedContext implements GroupContext {
      * @throws ConsensusException if the state machine cannot tell
      */
     int requiredBy(Bytes command) {
-        if (!own.isDeclared()) {
-            return 0;
-        }
+        return own.isDeclared()
+                ? Math.max(0, ask(machine -> machine.requiredVersionOf(command)))
+                : 0;
+    }
+
+    /**
+     * Whether a command may set a timer, although the group has no timers yet, as far as this
+     * replica has applied the log.
+     *
+     * @throws ConsensusException if the state machine cannot tell
+     */
+    boolean lacksTimersFor(Bytes command) {
+        return own.isDeclared()
+                && !versions.hasBegun()
+                && ask(machine -> machine.requiresTimers(command));
+    }
+
+    private <T> T ask(Function<VersionedStateMachine, T> question) {
         try {
-            return Math.max(
-                    0, code.get(() -> ((VersionedStateMachine) state).requiredVersionOf(command)));
+            return code.get(() -> question.apply((VersionedStateMachine) state));
         } catch (RuntimeException e) {
             Throwable cause = FutureFailure.of(e);
             throw new ConsensusException(
@@ -305,7 +319,7 @@ final class ReplicatedContext implements GroupContext {
         } else if (!hasWarned) {
             hasWarned = true;
             LOG.warn(
-                    "the timer '{}' of position {} is not set, nor is any other until every member has declared a version; let commands that set timers require one",
+                    "the timer '{}' of position {} is not set, since not every member has declared a version; its command was accepted by a replica with older code, or the state machine says that it requires no timers",
                     timer.name().toUtf8(),
                     position);
         }

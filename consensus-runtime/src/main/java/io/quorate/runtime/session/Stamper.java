@@ -56,10 +56,17 @@ final class Stamper {
 
     /** As {@link ConsensusEngine#proposeAll}. */
     CompletionStage<List<ProposalResult>> proposeAll(List<Bytes> commands) {
+        return proposeAll(commands, false);
+    }
+
+    /**
+     * @param requiresTimers whether the commands are refused if the group goes on without a table
+     */
+    CompletionStage<List<ProposalResult>> proposeAll(List<Bytes> commands, boolean requiresTimers) {
         if (!deduplicator.context().own().isDeclared()) {
             return engine.proposeAll(commands);
         }
-        return polls.until(waited -> prepare(commands, waited))
+        return polls.until(waited -> prepare(commands, requiresTimers, waited))
                 .<CompletionStage<List<ProposalResult>>>handle(
                         (prepared, failure) ->
                                 failure == null
@@ -76,7 +83,8 @@ final class Stamper {
     }
 
     /** The commands as they are to be proposed; empty if they must wait. */
-    private Optional<List<Bytes>> prepare(List<Bytes> commands, long waitedNanos) {
+    private Optional<List<Bytes>> prepare(
+            List<Bytes> commands, boolean requiresTimers, long waitedNanos) {
         EngineStatus status = engine.status();
         long now = nanoTime.getAsLong();
         clocks.poll(status.membership(), now);
@@ -88,6 +96,9 @@ final class Stamper {
         checkLeads(status);
         Optional<String> awaited =
                 hasTable ? Optional.of("the clock of another member") : beginTable(status);
+        if (awaited.isEmpty() && requiresTimers) {
+            awaited = Optional.of(awaitTimers(status));
+        }
         if (awaited.isPresent() && waitedNanos >= WAIT_NANOS_MAX) {
             throw new ConsensusError.Invalid("the leader waits for " + awaited.get()).asException();
         }
@@ -136,13 +147,31 @@ final class Stamper {
         if (members.stream().anyMatch(id -> exchange.freshVersionOf(id).orElse(1) == 0)) {
             return Optional.empty();
         }
+        return unheardPeer(members).or(() -> record(status));
+    }
+
+    /** What a command that may set a timer waits for. Refuses it if a member lacks a version. */
+    private String awaitTimers(EngineStatus status) {
+        clocks.ask(status.membership(), nanoTime.getAsLong());
+        List<NodeId> members = status.membership().members().stream().map(Member::id).toList();
+        Optional<String> unheard = unheardPeer(members);
+        List<NodeId> lacking =
+                members.stream().filter(id -> exchange.freshVersionOf(id).orElse(0) == 0).toList();
+        if (unheard.isEmpty() && !lacking.isEmpty()) {
+            throw new ConsensusError.VersionLacking(VersionTable.FIRST, lacking).asException();
+        }
+        return unheard.orElse("a majority to record the members' versions");
+    }
+
+    /** Describes the wait for a member that is connected, but has not just told its version. */
+    private Optional<String> unheardPeer(List<NodeId> members) {
         for (NodeId peer : clocks.connected()) {
             if (members.contains(peer) && exchange.freshVersionOf(peer).isEmpty()) {
                 return Optional.of(
                         "the version of node " + peer + "; start the group there, or remove it");
             }
         }
-        return record(status);
+        return Optional.empty();
     }
 
     private Optional<String> record(EngineStatus status) {

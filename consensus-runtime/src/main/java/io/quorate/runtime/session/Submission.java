@@ -10,10 +10,21 @@ import io.quorate.api.ReadResult;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.support.Recipient;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A submitted command that has no result yet. The {@link Submitter}'s lock guards its timers. */
 final class Submission {
+
+    /**
+     * A condition that is looked at only when the session is open and a command's turn has come.
+     */
+    interface Gate {
+        boolean isOpen();
+
+        /** Releases held commands once the gate is open, or fails them. */
+        void await(List<Submission> held);
+    }
 
     private final SessionCommand.@Nullable Key key;
     private final Bytes command;
@@ -23,6 +34,7 @@ final class Submission {
     private long deadlineNanos;
     private RetryTimer retry = RetryTimer.UNSENT;
     private volatile boolean isHeld;
+    private volatile @Nullable Gate gate;
     private final boolean needsPosition;
 
     /** Where this replica has first applied a copy with a result; 0 until then. */
@@ -94,6 +106,20 @@ final class Submission {
 
     void setHeld(boolean held) {
         isHeld = held;
+    }
+
+    void setGate(Gate gate) {
+        this.gate = gate;
+    }
+
+    boolean hasGate() {
+        return gate != null;
+    }
+
+    /** The gate at which it must wait; null if it has none, or that is open. */
+    @Nullable Gate closedGate() {
+        Gate own = gate;
+        return own == null || own.isOpen() ? null : own;
     }
 
     boolean lacksPosition() {

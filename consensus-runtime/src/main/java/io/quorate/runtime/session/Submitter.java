@@ -247,6 +247,12 @@ final class Submitter {
                 timeOut(next, view, actions);
                 continue;
             }
+            Submission.Gate gate = next.closedGate();
+            if (gate != null) {
+                queue.addFirst(next);
+                holdAt(gate, actions);
+                return;
+            }
             long sequence = open.add(next);
             if (next.lacksPosition()) {
                 positionedSession = open.id();
@@ -256,6 +262,18 @@ final class Submitter {
                 batch = send(new CallBatch(view, open, sequence, next), view, actions);
             }
         }
+    }
+
+    /** Holds all commands that the gate stops, so that one check answers them together. */
+    private void holdAt(Submission.Gate gate, List<Runnable> actions) {
+        List<Submission> held = new ArrayList<>();
+        for (Submission submission : queue) {
+            if (submission.hasGate()) {
+                submission.setHeld(true);
+                held.add(submission);
+            }
+        }
+        actions.add(() -> gate.await(held));
     }
 
     private void sendRetries(ClientSession open, Route.View view, List<Runnable> actions) {

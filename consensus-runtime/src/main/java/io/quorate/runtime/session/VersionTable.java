@@ -20,6 +20,9 @@ import java.util.TreeMap;
  */
 record VersionTable(int inUse, SortedMap<NodeId, Integer> announced) {
 
+    /** The version that is in use once the table has begun, and with it timers. */
+    static final int FIRST = 1;
+
     static final VersionTable NONE = new VersionTable(0, Collections.emptySortedMap());
 
     /** The table in stored rows. */
@@ -46,7 +49,7 @@ record VersionTable(int inUse, SortedMap<NodeId, Integer> announced) {
         SortedMap<NodeId, Integer> next = new TreeMap<>(announced);
         next.putAll(changes);
         next.values().removeIf(version -> version == 0);
-        return new VersionTable(Math.max(1, inUse), next);
+        return new VersionTable(Math.max(FIRST, inUse), next);
     }
 
     VersionTable using(int version) {

@@ -105,24 +105,70 @@ final class Versioning implements ReplicatedContext.Listener {
 
     /**
      * Passes a command to the submitter, which sends it once all members have the version that it
-     * requires.
+     * requires, and the group has timers if the command may set one.
      */
     void submit(Submission submission, Submitter submitter) {
-        if (check.isInUse(submission.requiredVersion())) {
+        int required = submission.requiredVersion();
+        if (!check.isInUse(required)) {
+            submission.setHeld(true);
             submitter.submit(submission);
+            release(List.of(submission), required, submitter);
             return;
         }
-        submission.setHeld(true);
+        try {
+            if (context.lacksTimersFor(submission.command())) {
+                submission.setGate(new TimerGate(submitter));
+            }
+        } catch (ConsensusException e) {
+            submission.fail(e);
+            return;
+        }
         submitter.submit(submission);
-        check.await(submission.requiredVersion())
+    }
+
+    /**
+     * Stops commands while the group has no timers. A new group gets them with its first session,
+     * so its commands pass without a check.
+     */
+    private final class TimerGate implements Submission.Gate {
+        private final Submitter submitter;
+
+        TimerGate(Submitter submitter) {
+            this.submitter = submitter;
+        }
+
+        @Override
+        public boolean isOpen() {
+            return check.isInUse(VersionTable.FIRST);
+        }
+
+        @Override
+        public void await(List<Submission> held) {
+            release(held, VersionTable.FIRST, submitter);
+        }
+    }
+
+    /** Lets held commands go on once all members have a version, or fails them. */
+    private void release(List<Submission> held, int version, Submitter submitter) {
+        check.await(version)
                 .whenComplete(
                         (allowed, failure) -> {
-                            if (failure != null) {
-                                submission.fail(Polls.failureOf(failure));
+                            for (Submission submission : held) {
+                                if (failure != null) {
+                                    submission.fail(Polls.failureOf(failure));
+                                }
+                                submission.setHeld(false);
                             }
-                            submission.setHeld(false);
                             submitter.flush();
                         });
+    }
+
+    /**
+     * The version that the members must have for a command in an open session: the required one,
+     * and at least the first if the command lacks timers.
+     */
+    int awaitedBy(Bytes command, int required) {
+        return required == 0 && context.lacksTimersFor(command) ? VersionTable.FIRST : required;
     }
 
     /** Starts an attempt once all members have the version that its command requires. */
@@ -147,8 +193,10 @@ final class Versioning implements ReplicatedContext.Listener {
                     .exceptionally(Stamper::refusalOf);
         }
         int required;
+        boolean lacksTimers;
         try {
             required = context.requiredBy(command);
+            lacksTimers = context.lacksTimersFor(command);
             if (command.size() > commandBytesMax) {
                 throw new ConsensusError.TooLarge("a command", command.size(), commandBytesMax)
                         .asException();
@@ -156,26 +204,28 @@ final class Versioning implements ReplicatedContext.Listener {
         } catch (ConsensusException e) {
             return CompletableFuture.completedStage(Stamper.refusalOf(e));
         }
-        return queue.pass(command.size(), () -> proposeGuarded(required, command))
+        return queue.pass(command.size(), () -> proposeGuarded(required, lacksTimers, command))
                 .exceptionally(Stamper::refusalOf);
     }
 
-    private CompletionStage<ProposalResult> proposeGuarded(int required, Bytes command) {
+    private CompletionStage<ProposalResult> proposeGuarded(
+            int required, boolean requiresTimers, Bytes command) {
         Bytes guarded = ContextCommand.Requiring.wrap(required, command);
         return check.isInUse(required)
-                ? proposeStamped(guarded)
+                ? proposeStamped(guarded, requiresTimers)
                 : check.await(required)
                         .<CompletionStage<ProposalResult>>handle(
                                 (allowed, failure) ->
                                         failure == null
-                                                ? proposeStamped(guarded)
+                                                ? proposeStamped(guarded, requiresTimers)
                                                 : CompletableFuture.completedStage(
                                                         Stamper.refusalOf(failure)))
                         .thenCompose(result -> result);
     }
 
-    private CompletionStage<ProposalResult> proposeStamped(Bytes command) {
-        return stamper.proposeAll(List.of(command)).thenApply(results -> results.get(0));
+    private CompletionStage<ProposalResult> proposeStamped(Bytes command, boolean requiresTimers) {
+        return stamper.proposeAll(List.of(command), requiresTimers)
+                .thenApply(results -> results.get(0));
     }
 
     /** Fails the commands that wait here, and all later ones. */

@@ -28,6 +28,11 @@ class VersioningTest {
                 public int requiredVersionOf(Bytes command) {
                     return command.equals(NEW) ? 1 : 0;
                 }
+
+                @Override
+                public boolean requiresTimers(Bytes command) {
+                    return !command.equals(OLD) && super.requiresTimers(command);
+                }
             };
 
     private LeaderRig alone() {
@@ -62,6 +67,27 @@ class VersioningTest {
         rig.hearUnversionedPeer();
         assertThat(refusalOf(rig, NEW))
                 .isEqualTo(new ConsensusError.VersionLacking(1, List.of(LeaderRig.PEER)));
+        assertThat(state.executed).isZero();
+    }
+
+    @Test
+    void proposalThatMaySetATimerIsRefusedWhileTheGroupHasNoTimers() {
+        LeaderRig rig = withPeer();
+        rig.hearUnversionedPeer();
+        assertThat(refusalOf(rig, Bytes.utf8("alarm 5")))
+                .isEqualTo(new ConsensusError.VersionLacking(1, List.of(LeaderRig.PEER)));
+        assertThat(state.executed).isZero();
+    }
+
+    @Test
+    void callersCommandThatMaySetATimerIsRefusedWhileTheGroupHasNoTimers() {
+        LeaderRig rig = withPeer();
+        rig.hearUnversionedPeer();
+        rig.lanes.pass(Duration.ofMillis(100).toNanos());
+        CallerCommand call = new CallerCommand(Bytes.utf8("alarm 5"), "", "", 0, 0, false);
+        assertThatThrownBy(() -> rig.await(rig.sessions.callers().submit("user", call, 0)))
+                .hasMessageContaining(
+                        new ConsensusError.VersionLacking(1, List.of(LeaderRig.PEER)).message());
         assertThat(state.executed).isZero();
     }
 

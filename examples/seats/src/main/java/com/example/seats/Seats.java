@@ -34,6 +34,11 @@ final class Seats extends TypedStateMachine<Request, Boolean> {
     }
 
     @Override
+    protected boolean timersRequiredBy(Request request) {
+        return request.kind() != Request.Kind.BUY;
+    }
+
+    @Override
     protected Boolean execute(Request request) {
         Duration time = Duration.ofSeconds(request.seconds());
         return switch (request.kind()) {

@@ -181,6 +181,12 @@ class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource
     }
 
     @Override
+    public boolean requiresTimers(Bytes command) {
+        return calls instanceof VersionedStateMachine own
+                && own.requiresTimers(Commands.withoutNumber(command));
+    }
+
+    @Override
     public int oldestSnapshotReader() {
         return calls instanceof VersionedStateMachine own ? own.oldestSnapshotReader() : 0;
     }
