@@ -40,7 +40,7 @@ class ReleasedApiIT {
     /**
      * @param name that of the member, or the simple name of the type
      */
-    private record Break(String type, String name, JApiCompatibilityChangeType change) {}
+    record Break(String type, String name, JApiCompatibilityChangeType change) {}
 
     @Test
     void whatTheLastReleasesManualShowsIsNeitherGoneNorChanged() throws Exception {

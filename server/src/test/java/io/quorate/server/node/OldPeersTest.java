@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Both ends of what nodes up to 0.5.0 do at the client port. {@code UpgradeIT} has real ones. */
+/** Both ends of what nodes up to 0.5.0 do at the client port. */
 @Tag("slow")
 class OldPeersTest {
 
