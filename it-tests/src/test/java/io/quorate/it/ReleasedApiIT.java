@@ -54,13 +54,15 @@ class ReleasedApiIT {
                                         .split(File.pathSeparator, -1)));
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
         ShownApi shown = new ShownApi(released);
-        List<JApiClass> promised =
+        List<JApiClass> all =
                 new JarArchiveComparator(options)
                         .compare(jarsIn(released), jarsIn(Checkout.root())).stream()
                                 .filter(type -> type.getOldClass().isPresent())
-                                .filter(type -> shown.has(type.getFullyQualifiedName()))
                                 .filter(ReleasedApiIT::isVisible)
                                 .toList();
+        shown.addReturned(all.stream().flatMap(type -> returnedBy(type, shown)).toList());
+        List<JApiClass> promised =
+                all.stream().filter(type -> shown.has(type.getFullyQualifiedName())).toList();
         String changelog = Files.readString(Checkout.root().resolve("CHANGELOG.md"));
         Set<String> announced =
                 ShownApi.namesInPage(
@@ -70,6 +72,7 @@ class ReleasedApiIT {
                 .extracting(JApiClass::getFullyQualifiedName)
                 .contains(
                         "io.quorate.api.Replica",
+                        "io.quorate.api.GroupContext",
                         "io.quorate.kv.client.KvClient",
                         "io.quorate.testkit.engine.EngineTck");
         assertThat(
@@ -99,6 +102,13 @@ class ReleasedApiIT {
             }
         }
         return jars;
+    }
+
+    private static Stream<String> returnedBy(JApiClass type, ShownApi shown) {
+        return type.getMethods().stream()
+                .filter(method -> !wasHidden(method))
+                .filter(method -> shown.has(type.getFullyQualifiedName(), method.getName()))
+                .map(method -> method.getReturnType().getOldReturnType());
     }
 
     private static Stream<Break> breaks(JApiClass type, ShownApi shown) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -16,7 +17,9 @@ import java.util.stream.Stream;
 
 /**
  * The Java types and members that the guides and examples of a checkout show. It matches names: a
- * member is shown if the code of one page or source file has both its name and its type's.
+ * member is shown if the code of one page or source file has both its name and its type's. Code
+ * need not name a type that a shown method returns, such as a builder, so any call of a method with
+ * the same name shows that type's method.
  */
 final class ShownApi {
 
@@ -42,6 +45,7 @@ final class ShownApi {
 
     private final List<Set<String>> namesByFile = new ArrayList<>();
     private final StringBuilder allCode = new StringBuilder();
+    private final Set<String> returned = new HashSet<>();
     private final InternalMarks marks;
 
     ShownApi(Path checkout) throws IOException {
@@ -78,8 +82,17 @@ final class ShownApi {
         return type.replaceAll(".*[.$]", "");
     }
 
+    /** Adds the types that shown methods return. */
+    void addReturned(List<String> types) {
+        for (String type : types) {
+            if (OFFERED.matcher(type).matches() && !marks.cover(type)) {
+                returned.add(type);
+            }
+        }
+    }
+
     boolean has(String type) {
-        return has(type, simpleNameOf(type));
+        return returned.contains(type) || has(type, simpleNameOf(type));
     }
 
     boolean has(String type, String member) {
@@ -91,7 +104,8 @@ final class ShownApi {
     }
 
     boolean hasMethod(String type, String name, int parameters) {
-        return has(type, name) && !marks.cover(type, name + "/" + parameters);
+        boolean isCalled = returned.contains(type) && allCode.indexOf("." + name + "(") >= 0;
+        return (isCalled || has(type, name)) && !marks.cover(type, name + "/" + parameters);
     }
 
     boolean isConstructed(String type) {
