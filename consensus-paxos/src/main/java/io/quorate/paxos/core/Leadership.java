@@ -277,6 +277,11 @@ final class Leadership {
         broadcast.onTicksSkipped(count);
     }
 
+    /** The sequence number of the next message to the peers. */
+    long nextSeq() {
+        return broadcast.nextSeq();
+    }
+
     void heartbeat(Effects<PaxosMessage> effects) {
         broadcast.send(committed(), effects);
     }

@@ -19,27 +19,37 @@ import org.jspecify.annotations.Nullable;
  * Runs a membership change on the leader, from the request until an accept quorum of the new voters
  * knows the new configuration. New voters join as learners, and are promoted when they have caught
  * up.
+ *
+ * <p>Invariant: a member counts for a change only if it has answered a message that was sent after
+ * the request. An earlier answer may be of any age, since a core that sleeps counts no ticks.
  */
 final class MemberChange {
 
     /** How many election timeouts a leader waits for new members to catch up. */
     private static final long CATCH_UP_TIMEOUTS = 20;
 
+    /**
+     * @param seq the sequence number of the first message after the request
+     */
     private record Request(
             long id,
-            List<Member> members,
+            MembershipChange change,
             String quorum,
-            boolean forced,
+            long seq,
             long deadline,
             CatchUpWatch catchUp) {
 
+        List<Member> members() {
+            return change.members();
+        }
+
         boolean isMetBy(Configuration configuration) {
-            return members.equals(configuration.members())
+            return members().equals(configuration.members())
                     && quorum.equals(configuration.quorums().name());
         }
 
         Configuration under(long version) {
-            return Configuration.of(version, version, members, quorum);
+            return Configuration.of(version, version, members(), quorum);
         }
     }
 
@@ -69,23 +79,24 @@ final class MemberChange {
         Request wanted =
                 new Request(
                         id,
-                        change.members(),
+                        change,
                         rule.among(voters),
-                        change.forced(),
+                        leading.nextSeq(),
                         now + timeoutTicks(),
                         new CatchUpWatch());
-        Optional<ConsensusError> refusal = refusal(change, wanted, leading, now);
+        Optional<ConsensusError> refusal = refusal(wanted, leading, now);
         if (refusal.isPresent()) {
             effects.refuse(id, refusal.get());
         } else if (wanted.isMetBy(current)) {
             effects.complete(id);
         } else {
             request = wanted;
+            leading.heartbeat(effects);
         }
     }
 
-    private Optional<ConsensusError> refusal(
-            MembershipChange change, Request wanted, Leadership leading, long now) {
+    private Optional<ConsensusError> refusal(Request wanted, Leadership leading, long now) {
+        MembershipChange change = wanted.change();
         if (request != null || leading.isFenced()) {
             return Optional.of(new ConsensusError.Overloaded("membership changes", 1));
         }
@@ -104,16 +115,27 @@ final class MemberChange {
                     current.version(),
                     withLearners(current, wanted.members()),
                     current.quorums().name());
-            Quorums left = wanted.under(current.version()).quorums();
-            long inContact = leading.peers().inContact(current, now, config.electionTicks());
-            return VotesLeft.refusal(
-                    current.membership(),
-                    change,
-                    voter -> (inContact & current.quorums().bit(voter)) != 0,
-                    isReachable -> hasBothQuorums(left, isReachable));
+            return tooFewLeft(wanted, current, inContact(leading, now));
         } catch (IllegalArgumentException e) {
             return Optional.of(new ConsensusError.Invalid(String.valueOf(e.getMessage())));
         }
+    }
+
+    private long inContact(Leadership leading, long now) {
+        return leading.peers().inContact(leading.configuration(), now, config.electionTicks());
+    }
+
+    /**
+     * @param responding the bit mask of the voters of {@code current} that respond
+     */
+    private static Optional<ConsensusError> tooFewLeft(
+            Request wanted, Configuration current, long responding) {
+        Quorums left = wanted.under(current.version()).quorums();
+        return VotesLeft.refusal(
+                current.membership(),
+                wanted.change(),
+                voter -> (responding & current.quorums().bit(voter)) != 0,
+                isReachable -> hasBothQuorums(left, isReachable));
     }
 
     private static boolean hasBothQuorums(Quorums left, Predicate<NodeId> isReachable) {
@@ -169,10 +191,29 @@ final class MemberChange {
             Request wanted, Leadership leading, long now, Effects<PaxosMessage> effects) {
         Configuration current = leading.configuration();
         List<Member> first = withLearners(current, wanted.members());
-        if (!first.equals(current.members())) {
+        long answered =
+                inContact(leading, now) & leading.peers().acknowledged(current, wanted.seq());
+        if (tooFewLeft(wanted, current, answered).isPresent()) {
+            refuseIfSilent(wanted, leading, now, effects);
+        } else if (!first.equals(current.members())) {
             leading.propose(first, current.quorums().name(), now, effects);
-        } else if (wanted.forced() || areVotersReady(wanted, leading, now)) {
+        } else if (wanted.change().forced() || areVotersReady(wanted, leading, now)) {
             leading.propose(wanted.members(), wanted.quorum(), now, effects);
+        }
+    }
+
+    /**
+     * Ends the wait for the voters that will remain, once too many have been silent for an election
+     * timeout. A change that has added its learners has had an effect, and so waits for its
+     * deadline.
+     */
+    private void refuseIfSilent(
+            Request wanted, Leadership leading, long now, Effects<PaxosMessage> effects) {
+        Configuration current = leading.configuration();
+        Optional<ConsensusError> refusal = tooFewLeft(wanted, current, inContact(leading, now));
+        if (current.version() == wanted.change().expectedVersion() && refusal.isPresent()) {
+            request = null;
+            effects.refuse(wanted.id(), refusal.get());
         }
     }
 
@@ -184,6 +225,7 @@ final class MemberChange {
                         current,
                         wanted.under(current.version()),
                         goal,
+                        wanted.seq(),
                         now,
                         config.electionTicks());
     }

@@ -226,25 +226,32 @@ final class Peers {
     /**
      * Whether the voters are ready for a change from {@code current} to {@code wanted}: each added
      * voter responds, and knows all slots up to {@code position} to be decided; and the responding
-     * voters of {@code wanted} form both a prepare quorum and an accept quorum.
+     * voters of {@code wanted} form both a prepare quorum and an accept quorum. A peer responds if
+     * it has acknowledged message {@code seq} or a later one, and has replied within the last
+     * {@code ticks}.
      */
     boolean areReady(
-            Configuration current, Configuration wanted, long position, long now, long ticks) {
+            Configuration current,
+            Configuration wanted,
+            long position,
+            long seq,
+            long now,
+            long ticks) {
         for (NodeId voter : wanted.quorums().voters()) {
             if (voter.equals(self) || current.isVoter(voter)) {
                 continue;
             }
             Progress peer = peers.get(voter);
-            if (peer == null || peer.decided < position || !isResponsive(peer, now, ticks)) {
+            if (peer == null || peer.decided < position || !isResponsive(peer, seq, now, ticks)) {
                 return false;
             }
         }
-        long mask = mask(wanted, true, peer -> isResponsive(peer, now, ticks));
+        long mask = mask(wanted, true, peer -> isResponsive(peer, seq, now, ticks));
         return wanted.quorums().canPrepare(mask) && wanted.quorums().canAccept(mask);
     }
 
-    private static boolean isResponsive(Progress peer, long now, long ticks) {
-        return peer.seq > 0 && now - peer.lastContact <= ticks;
+    private static boolean isResponsive(Progress peer, long seq, long now, long ticks) {
+        return peer.seq >= seq && now - peer.lastContact <= ticks;
     }
 
     /** The decided position of a peer, as far as it is known; -1 for other nodes. */

@@ -225,6 +225,16 @@ final class Bench implements Effects<PaxosMessage> {
         return this;
     }
 
+    /** These peers answer the last Accept that has left, and know the first slot to be decided. */
+    Bench answer(NodeId... peers) {
+        List<PaxosMessage.Accept> accepts = take(PaxosMessage.Accept.class);
+        PaxosMessage.Accept last = accepts.get(accepts.size() - 1);
+        for (NodeId peer : peers) {
+            receive(peer, new PaxosMessage.Accepted(last.ballot(), last.seq(), List.of(), 1));
+        }
+        return this;
+    }
+
     Bench applied(long position) {
         core.onApplied(position, this);
         ended();

@@ -249,6 +249,7 @@ class PaxosLeaseTest {
     void v28ThereAreNoLeasesFromTheProposalOfNewMembersUntilTheyHavePromised() {
         Bench bench = leader().read(5, ReadMode.LEASE);
         bench.change(9, new MembershipChange(0, List.of(Bench.voter(1), Bench.voter(2))));
+        bench.answer(N2);
         assertThat(bench.core.leadership().orElseThrow().isFenced()).isTrue();
         assertThat(bench.leased).as("ended when they are proposed").isEmpty();
         assertNoLease(bench, 6);

@@ -108,6 +108,7 @@ class PaxosMembersTest {
         Bench bench = Bench.of(3);
         long ballot = lead(bench);
         change(bench, 0, Bench.voter(1), Bench.voter(2));
+        bench.answer(N2).sync();
         Value pair = members(Bench.voter(1), Bench.voter(2));
         assertThat(proposed(bench, N3)).containsExactly(new Item(2, ballot, 0, pair));
         bench.propose(1, "x");
@@ -206,6 +207,30 @@ class PaxosMembersTest {
     }
 
     @Test
+    void anAnswerFromBeforeAChangeDoesNotCountForIt() {
+        Bench bench = Bench.of(3);
+        long ballot = lead(bench);
+        change(bench, 0, Bench.voter(1), Bench.voter(3));
+        bench.receive(N3, accepted(ballot, 1, 1, 1));
+        for (int i = 0; i < 20; i++) {
+            bench.tick(1).receive(N2, accepted(ballot, 100 + i, 0, 1));
+        }
+        assertThat(proposed(bench, N2)).isEmpty();
+        assertThat(bench.refused.get(CHANGE).message()).contains("do not answer: [3]");
+    }
+
+    @Test
+    void theQuorumsOfTheRemainingVotersDecideWhoIsNeeded() {
+        Bench five = Bench.of(5);
+        lead(five);
+        change(five, 0, Bench.voter(1), Bench.voter(2), Bench.voter(3), Bench.voter(4));
+        // Of four voters, two accept, but it takes three to prepare.
+        assertThat(proposed(five.answer(N2, N5).sync(), N2)).isEmpty();
+        five.tick(4);
+        assertThat(proposed(five.answer(N2, N3).sync(), N2)).hasSize(1);
+    }
+
+    @Test
     void aSecondChangeIsRefusedWhileOneIsInProgress() {
         Bench bench = Bench.of(3);
         lead(bench);
@@ -230,6 +255,7 @@ class PaxosMembersTest {
         Bench bench = Bench.of(3);
         long ballot = lead(bench);
         change(bench, 0, Bench.voter(1), Bench.voter(2));
+        bench.answer(N2).sync();
         bench.core.onReadRequested(1, ReadMode.LINEARIZABLE, bench);
         bench.tick(2);
         bench.receive(N3, accepted(ballot, 50, 0, 1));
@@ -252,6 +278,7 @@ class PaxosMembersTest {
         Bench bench = Bench.of(3);
         long ballot = lead(bench);
         change(bench, 0, Bench.voter(1), Bench.voter(2));
+        bench.answer(N2).sync();
         bench.receive(N3, accepted(ballot, 2, 2, 1)).propose(1, "x").take();
         Configuration newer =
                 Configuration.of(
@@ -269,6 +296,7 @@ class PaxosMembersTest {
         Bench bench = Bench.of(3);
         long ballot = lead(bench);
         change(bench, 0, Bench.voter(2), Bench.voter(3));
+        bench.answer(N2, N3).sync();
         bench.receive(N2, accepted(ballot, 2, 2, 1)).take();
         bench.propose(1, "x");
         bench.tick(4);
@@ -417,6 +445,7 @@ class PaxosMembersTest {
         bench.receive(N2, accepted(ballot, 1, 2, 2)).receive(N3, accepted(ballot, 1, 2, 2)).take();
         Member[] same = {Bench.voter(1), Bench.voter(2), Bench.voter(3)};
         change(bench, 1, same);
+        bench.answer(N2).sync();
         assertThat(proposed(bench, N2))
                 .containsExactly(new Item(3, ballot, 1, members(1, "majority", same)));
     }

@@ -369,21 +369,12 @@ final class Leader implements Role {
 
     /**
      * Whether a voter has replied within an election timeout, and its replication is not stalled.
-     * Unlike {@link #hasReplied}, also true if this leader is so new that the voter had no time to
-     * reply.
+     * Also true if this leader is so new that the voter had no time to reply.
      */
     boolean isReachable(NodeId voter) {
         return voter.equals(node.self())
                 || (node.now() - replication.contactTick(voter) < node.contactTicks()
                         && !replication.isStalled(voter));
-    }
-
-    /**
-     * Whether a voter has replied within an election timeout, and its replication is not stalled.
-     */
-    boolean hasReplied(NodeId voter) {
-        return voter.equals(node.self())
-                || (replication.isInContact(voter) && !replication.isStalled(voter));
     }
 
     /** Steps down, since this node's removal is committed (end of §6). */

@@ -19,14 +19,24 @@ import org.jspecify.annotations.Nullable;
  * When they have caught up, the group moves through a joint configuration to the new one.
  *
  * <p>Invariant: at most one configuration in the log is uncommitted.
+ *
+ * <p>Invariant: a member counts for a change only if it has answered a message that was sent after
+ * the request. An earlier answer may be of any age, since a core that sleeps counts no ticks.
  */
 final class MembershipChanger {
 
     /** How many election timeouts a leader waits for new members to catch up. */
     private static final long CATCH_UP_TIMEOUTS = 20;
 
+    /**
+     * @param sequence the sequence number of the first message after the request
+     */
     private record Change(
-            long id, MembershipChange request, long deadlineTick, CatchUpWatch catchUp) {}
+            long id,
+            MembershipChange request,
+            long sequence,
+            long deadlineTick,
+            CatchUpWatch catchUp) {}
 
     private final RaftNode node;
     private final Leader leader;
@@ -48,7 +58,11 @@ final class MembershipChanger {
             return;
         }
         long timeoutTicks = CATCH_UP_TIMEOUTS * node.timeoutTicks();
-        change = new Change(id, request, node.now() + timeoutTicks, new CatchUpWatch());
+        long sequence = leader.replication().nextSequence();
+        change = new Change(id, request, sequence, node.now() + timeoutTicks, new CatchUpWatch());
+        if (!node.configuration().hasVotersOf(request.members())) {
+            leader.replication().heartbeat(effects);
+        }
         advance(effects);
     }
 
@@ -111,25 +125,29 @@ final class MembershipChanger {
             effects.complete(wanted.id());
         } else if (current.hasVotersOf(target)) {
             leader.appendConfiguration(target, List.of(), effects);
+        } else if (tooFewLeft(current, wanted.request(), id -> hasAnswered(id, wanted))
+                .isPresent()) {
+            refuseIfSilent(wanted, current, effects);
         } else if (!containsAllVoters(current, target)) {
             leader.appendConfiguration(withLearners(current, target), List.of(), effects);
         } else if (haveCaughtUp(current, wanted)) {
-            changeVoters(wanted, current, effects);
+            leader.appendConfiguration(target, current.members(), effects);
         }
     }
 
+    private boolean hasAnswered(NodeId member, Change wanted) {
+        return member.equals(node.self())
+                || (leader.isReachable(member)
+                        && leader.replication().ackedSequence(member) >= wanted.sequence());
+    }
+
     /**
-     * Appends the joint configuration once enough of the voters that will remain have replied to
-     * this leader. The wait is needed because a new leader does not know yet which nodes are down.
-     * If too many are, the joint configuration has no quorum and cannot be undone.
+     * Ends the wait for the voters that will remain, once too many have been silent for an election
+     * timeout. Without them, the joint configuration would have no quorum, and could not be undone.
      */
-    private void changeVoters(Change wanted, Configuration current, Effects<RaftMessage> effects) {
+    private void refuseIfSilent(
+            Change wanted, Configuration current, Effects<RaftMessage> effects) {
         MembershipChange request = wanted.request();
-        if (tooFewLeft(current, request, leader::hasReplied).isEmpty()) {
-            List<Member> target = request.members();
-            leader.appendConfiguration(target, current.members(), effects);
-            return;
-        }
         boolean isUntouched = current.index() == request.expectedVersion();
         Optional<ConsensusError> refusal = tooFewLeft(current, request, leader::isReachable);
         if (isUntouched && refusal.isPresent()) {
@@ -167,7 +185,8 @@ final class MembershipChanger {
         for (Member member : wanted.request().members()) {
             NodeId id = member.id();
             boolean promoted = member.isVoter() && !current.isVoter(id);
-            if (promoted && !leader.replication().hasReached(id, goal)) {
+            if (promoted
+                    && !(hasAnswered(id, wanted) && leader.replication().hasReached(id, goal))) {
                 return false;
             }
         }

@@ -136,7 +136,7 @@ final class Replication {
                 && isInContact(progress);
     }
 
-    boolean isInContact(NodeId peer) {
+    private boolean isInContact(NodeId peer) {
         Progress progress = peers.get(peer);
         return progress != null && isInContact(progress);
     }

@@ -406,7 +406,7 @@ class RaftPaperTest {
         @Test
         void aChangeOfVotersNeedsBothMajorities() {
             TestNode node = TestNode.of(3).leadAndCommit();
-            node.change(9, 0, TestNode.members(3).subList(0, 2)).durable();
+            node.change(9, 0, TestNode.members(3).subList(0, 2)).accept(2).durable();
             assertThat(node.raft.configuration().isJoint()).isTrue();
             node.accept(3);
             assertThat(node.raft.configuration().isJoint()).isTrue();
@@ -458,7 +458,8 @@ class RaftPaperTest {
         @Test
         void aLeaderThatIsNoMemberAnyMoreLeavesWhenThatIsCommitted() {
             TestNode node = TestNode.of(3).leadAndCommit().accept(3);
-            node.change(9, 0, TestNode.members(3).subList(1, 3)).durable().accept(2);
+            node.change(9, 0, TestNode.members(3).subList(1, 3)).accept(2).accept(3);
+            node.durable().accept(2);
             node.accept(3).durable();
             assertThat(node.role()).isEqualTo("leader");
             assertThat(node.raft.configuration().contains(node.raft.self())).isFalse();

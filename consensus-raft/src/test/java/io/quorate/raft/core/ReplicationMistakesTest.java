@@ -87,6 +87,26 @@ class ReplicationMistakesTest {
     }
 
     @Test
+    void anAnswerFromBeforeAChangeDoesNotCountForIt() {
+        TestNode node = TestNode.of(3).leadAndCommit().accept(3);
+        AppendEntriesReply early = success(node.lastAppendTo(3));
+        node.change(8, 0, List.of(members(3).get(0), members(3).get(2)));
+        node.receive(3, early).accept(2);
+        assertThat(node.raft.configuration().index()).isZero();
+        assertThat(node.accept(3).raft.configuration().isJoint()).isTrue();
+    }
+
+    @Test
+    void aLearnerIsPromotedOnlyOnceItHasAnsweredAgain() {
+        TestNode node = TestNode.of(3).leadAndCommit();
+        node.change(8, 0, withLearner()).durable().accept(2).tick(TestNode.HEARTBEAT).accept(4);
+        node.tick(TestNode.HEARTBEAT).accept(4);
+        node.change(9, node.raft.configuration().index(), members(4)).accept(2);
+        assertThat(node.raft.configuration().isJoint()).isFalse();
+        assertThat(node.accept(4).raft.configuration().isJoint()).isTrue();
+    }
+
+    @Test
     void aNewLeaderTakesNoVoteAwayBeforeItKnowsWhoIsDown() {
         List<Member> withUnheard = List.of(members(3).get(0), members(3).get(2));
         TestNode node = TestNode.of(3).leadAndCommit().change(8, 0, withUnheard);
@@ -111,7 +131,7 @@ class ReplicationMistakesTest {
         for (int i = 0; i < TestNode.ELECTION_MIN; i++) {
             node.tick(1).accept(2);
         }
-        node.change(8, 0, members(2)).durable().accept(2).durable().accept(2);
+        node.change(8, 0, members(2)).accept(2).durable().accept(2).durable().accept(2);
         assertThat(node.effects.completed).containsExactly(8L);
     }
 

@@ -99,7 +99,7 @@ class SlowSyncTest {
         node.change(5, 0, TestNode.members(2));
         assertThat(node.effects.refused).containsKey(5L);
 
-        node.accept(2).change(6, 0, TestNode.members(2));
+        node.accept(2).change(6, 0, TestNode.members(2)).accept(2);
         assertThat(node.effects.refused).doesNotContainKey(6L);
         assertThat(node.raft.configuration().isJoint()).isTrue();
     }

@@ -316,11 +316,7 @@ final class CoreLoop<M> implements Loop<M> {
             MembershipChange change, long deadlineNanos, CompletableFuture<Membership> outcome) {
         put(
                 requests.changeMembership(
-                        change,
-                        deadlineNanos,
-                        outcome,
-                        () -> sleep.refusalOf(change),
-                        () -> core.status().membership()));
+                        change, deadlineNanos, outcome, () -> core.status().membership()));
     }
 
     void transferLeadership(NodeId target, long deadlineNanos, CompletableFuture<Void> outcome) {

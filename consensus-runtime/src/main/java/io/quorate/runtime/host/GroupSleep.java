@@ -2,17 +2,13 @@ package io.quorate.runtime.host;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
-import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineStatus;
-import io.quorate.api.Member;
-import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.QuorumRule;
 import io.quorate.api.ReadMode;
 import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.ProtocolCore;
-import io.quorate.runtime.core.VotesLeft;
 import io.quorate.runtime.host.apply.GuardedStateMachine;
 import io.quorate.runtime.host.link.HostMessages;
 import io.quorate.runtime.host.link.LivenessProbes;
@@ -351,29 +347,6 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
         return mode instanceof ReadMode.Lease && awakeTicks < core.electionTicks()
                 ? ReadMode.LINEARIZABLE
                 : mode;
-    }
-
-    /**
-     * Refuses to remove the voters that a group needs since other nodes are down. The core cannot
-     * tell, if its last contact with those is from before a sleep or skipped ticks. This counts a
-     * majority, since the core's {@link QuorumRule} fits only the present voters.
-     */
-    @Override
-    public Optional<ConsensusError> refusalOf(MembershipChange change) {
-        CoreStatus status = core.status();
-        if (!status.leading() || change.expectedVersion() != status.membership().version()) {
-            return Optional.empty();
-        }
-        List<NodeId> left =
-                change.members().stream().filter(Member::isVoter).map(Member::id).toList();
-        return VotesLeft.refusal(
-                status.membership(),
-                change,
-                voter ->
-                        host.isAlive(voter)
-                                || (hasRecentContact(status, voter)
-                                        && skipping.isAfterSkipping(sinceContact(status, voter))),
-                responds -> 2 * left.stream().filter(responds).count() > left.size());
     }
 
     // ---- going to sleep ----

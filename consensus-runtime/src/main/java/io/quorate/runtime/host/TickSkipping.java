@@ -147,11 +147,6 @@ final class TickSkipping<M> {
         heardInBatch.clear();
     }
 
-    /** Whether a contact of this age, in the core's ticks, is later than all skipped ticks. */
-    boolean isAfterSkipping(long ageTicks) {
-        return !hasEverSkipped || ageTicks < resumedTicks;
-    }
-
     /** Called when the replica wakes, or its leader changes. */
     void restart() {
         isSkipping = false;

@@ -37,6 +37,7 @@ class TickSkippingTest {
                 "THIN_LOAD_IS_CALM",
                 "OLD_RELEASE_MISSES_NO_HEARTBEAT",
                 "FOLLOWER_COUNTS_THE_SILENCE",
+                "NEEDED_VOTER_IS_NOT_REMOVED",
                 "STALE_READS_KEEP_THEIR_BOUND"
             })
     void aBasicRuleIsKept(SkippingRule rule) {
@@ -133,12 +134,6 @@ class TickSkippingTest {
                                 .is(""),
                         SkippingRule.SILENCE_OF_A_CLOSED_REPLICA_GROWS,
                         "was last heard"),
-                arguments(
-                        in("host/CoreLoop", "a removal trusts a contact from before a sleep")
-                                .was("sleep.refusalOf(change)")
-                                .is("Optional.empty()"),
-                        SkippingRule.NEEDED_VOTER_IS_NOT_REMOVED,
-                        "is removed"),
                 arguments(
                         in("host/TickSkipping", "no heartbeat is forced")
                                 .was("if (skippedTicks >= ticksMax())")

@@ -1,11 +1,8 @@
 package io.quorate.runtime.host.loop;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.ConsensusError;
-import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
-import java.util.Optional;
 
 /**
  * Decides when a replica sleeps, and so gets no ticks. {@code GroupSleep} documents the methods.
@@ -40,10 +37,6 @@ public interface Sleep {
 
     default Runnable read(NodeId from, int kind, Bytes payload) {
         throw new IllegalArgumentException("kind " + kind);
-    }
-
-    default Optional<ConsensusError> refusalOf(MembershipChange change) {
-        return Optional.empty();
     }
 
     default void onEffects() {}

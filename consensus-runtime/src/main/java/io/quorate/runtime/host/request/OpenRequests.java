@@ -18,7 +18,6 @@ import io.quorate.runtime.host.loop.RequestEffect;
 import io.quorate.runtime.platform.Lanes;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -139,23 +138,16 @@ public final class OpenRequests<M> implements RequestEffect.Handler {
     }
 
     /**
-     * @param refusal supplies the host's own reason against the change
      * @param inEffect supplies the membership to return when the change is complete
      */
     public LoopWork changeMembership(
             MembershipChange change,
             long deadlineNanos,
             CompletableFuture<Membership> outcome,
-            Supplier<Optional<ConsensusError>> refusal,
             Supplier<Membership> inEffect) {
         return new LoopWork() {
             @Override
             public void run() {
-                Optional<ConsensusError> refused = refusal.get();
-                if (refused.isPresent()) {
-                    refuse(refused.get());
-                    return;
-                }
                 long id = nextId();
                 operations.add(id, outcome, () -> outcome.complete(inEffect.get()), deadlineNanos);
                 loop.step(new Input.MembershipRequested<>(id, change));

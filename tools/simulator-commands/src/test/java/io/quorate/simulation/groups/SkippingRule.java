@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -36,7 +37,7 @@ public enum SkippingRule {
     OLD_RELEASE_MISSES_NO_HEARTBEAT(SkippingRule::mixedReleases),
     SILENCE_OF_A_DEAD_PEER_GROWS(SkippingRule::deadPeer),
     SILENCE_OF_A_CLOSED_REPLICA_GROWS(SkippingRule::closedFollower),
-    NEEDED_VOTER_IS_NOT_REMOVED(SkippingRule::removalBesideDeadPeer),
+    NEEDED_VOTER_IS_NOT_REMOVED(SkippingRule::removalBesideSilentPeer),
     SILENT_CRASH_IS_NOTICED(failOver(cluster -> cluster.lose(from(1).or(to(1))))),
     FOLLOWER_COUNTS_THE_SILENCE((engine, seed) -> releaseAfterSilence(seed)),
     MUTE_LEADER_IS_REPLACED(failOver(cluster -> cluster.lose(from(1)))),
@@ -140,23 +141,45 @@ public enum SkippingRule {
                 age >= 700, "a replica closed 900 ms ago was last heard " + age + " ms ago");
     }
 
-    /** The leader skips ticks or sleeps, by the seed, when node 3 dies. */
-    private static void removalBesideDeadPeer(String engine, long seed) {
-        LinkedCluster cluster = new LinkedCluster(Setup.of(engine, 1), seed).start();
-        cluster.run(seed % 2 == 0 ? 5_000 : 500);
-        cluster.lose(from(3).or(to(3)));
-        cluster.run(3_000);
+    /**
+     * Node 3 dies, or only its replica is closed, while the leader skips ticks or sleeps. The
+     * change comes at once or much later.
+     */
+    private static void removalBesideSilentPeer(String engine, long seed) {
+        List<Consumer<LinkedCluster>> faults =
+                List.of(
+                        cluster -> cluster.lose(from(3).or(to(3))),
+                        cluster -> cluster.node(3).group(0).close());
+        for (Consumer<LinkedCluster> fault : faults) {
+            for (long pauseMillis : List.of(0L, 3_000L)) {
+                LinkedCluster cluster = new LinkedCluster(Setup.of(engine, 1), seed).start();
+                cluster.run(seed % 2 == 0 ? 5_000 : 500);
+                fault.accept(cluster);
+                cluster.run(pauseMillis);
+                cluster.require(
+                        remove(cluster, 2).contains("do not answer: [3]"),
+                        "a voter that the group needs is removed");
+                cluster.require(remove(cluster, 3).equals("[1, 2]"), "a silent voter stays");
+            }
+        }
+    }
+
+    /** Returns the voters after a removal, or why it has failed. */
+    private static String remove(LinkedCluster cluster, int node) {
         Membership now = cluster.node(1).status(0).membership();
         List<Member> left =
-                now.members().stream().filter(member -> member.id().value() != 2).toList();
-        cluster.node(1)
-                .group(0)
-                .engine()
-                .changeMembership(new MembershipChange(now.version(), left));
-        cluster.run(200);
-        cluster.require(
-                cluster.node(1).status(0).membership().equals(now),
-                "a voter that the group needs is removed");
+                now.members().stream().filter(member -> member.id().value() != node).toList();
+        CompletableFuture<String> outcome =
+                cluster.node(1)
+                        .group(0)
+                        .engine()
+                        .changeMembership(new MembershipChange(now.version(), left))
+                        .handle(
+                                (after, failure) ->
+                                        String.valueOf(failure == null ? after.voters() : failure))
+                        .toCompletableFuture();
+        cluster.run(3 * ELECTION_MILLIS);
+        return outcome.getNow("no answer");
     }
 
     /** Sends node 1 requests that take no message. */
