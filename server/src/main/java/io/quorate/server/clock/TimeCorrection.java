@@ -14,15 +14,12 @@ import io.quorate.api.Transport;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.program.Keyspace;
-import io.quorate.kv.state.LimitedCall;
-import io.quorate.kv.state.ProgramUse;
 import io.quorate.kv.state.TimeOffset;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.NodeService;
-import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.RecurringTask;
@@ -41,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * It also proposes one to record a {@link TimeLead}, when deadlines are set with a time that may
  * lag.
  *
- * <p>Invariant: an offset is proposed only if every member can apply it.
+ * <p>An offset waits for no member: every release that this one accepts as a peer can apply it.
  */
 public final class TimeCorrection implements NodeService, StatusPart {
     private static final Logger LOG = LoggerFactory.getLogger(TimeCorrection.class);
@@ -77,7 +74,6 @@ public final class TimeCorrection implements NodeService, StatusPart {
     private final VersionedStore store;
     private final ReplicatedDatabase database;
     private final Clocks clocks;
-    private final PeerDirectory peers;
     private final Transport transport;
     private final Scheduler scheduler;
     private final RecurringTask proposals;
@@ -96,7 +92,6 @@ public final class TimeCorrection implements NodeService, StatusPart {
             VersionedStore store,
             ReplicatedDatabase database,
             Clocks clocks,
-            PeerDirectory peers,
             Transport transport,
             Scheduler scheduler) {
         this.limits = config.kvLimits();
@@ -104,7 +99,6 @@ public final class TimeCorrection implements NodeService, StatusPart {
         this.store = store;
         this.database = database;
         this.clocks = clocks;
-        this.peers = peers;
         this.transport = transport;
         this.scheduler = scheduler;
         this.proposals = new RecurringTask(scheduler, PERIOD_MILLIS, this::propose);
@@ -140,10 +134,7 @@ public final class TimeCorrection implements NodeService, StatusPart {
                 .anyMatch(link -> link.connected() && !clocks.knows(link.peer()));
     }
 
-    /**
-     * Starts to record the lag of a held time, and returns whether that is still under way. If a
-     * member cannot apply offsets, only the hold protects deadlines, as long as this node leads.
-     */
+    /** Starts to record the lag of a held time, and returns whether that is still under way. */
     boolean recordsLag(EngineStatus status) {
         boolean isNeeded = hasLagToRecord(status);
         if (isNeeded) {
@@ -161,7 +152,7 @@ public final class TimeCorrection implements NodeService, StatusPart {
         boolean isRecorded =
                 new Proposal(status.epoch(), offset).equals(lastProposal)
                         && clocks.lead().isRecordedIn(offset);
-        return !isRecorded && mayChangeOffset();
+        return !isRecorded;
     }
 
     private boolean hasLasted(Observed seen, long millis) {
@@ -182,7 +173,7 @@ public final class TimeCorrection implements NodeService, StatusPart {
         // The command that sets the time offset is also a VersionedStore.UPGRADE, which would
         // delete all of the history's outdated (no longer readable) versions at once. So wait until
         // ordinary commands, which delete a few each, have left none.
-        return store.outdated() == 0 && memberWithoutOffsets().isEmpty();
+        return store.outdated() == 0;
     }
 
     private boolean hasEnoughClocks(TimeGap gap) {
@@ -191,24 +182,6 @@ public final class TimeCorrection implements NodeService, StatusPart {
 
     private List<NodeId> members() {
         return engine.status().membership().members().stream().map(Member::id).toList();
-    }
-
-    private Optional<NodeId> memberWithoutOffsets() {
-        return store.isUpgraded()
-                ? Optional.empty()
-                : members().stream().filter(member -> !hasOffsets(member)).findFirst();
-    }
-
-    /**
-     * Whether a member can apply an offset. It need not be up if it was a member during a {@link
-     * LimitedCall}: that came with the same release, so the member cannot run an older one again.
-     */
-    private boolean hasOffsets(NodeId member) {
-        ProgramUse use = store.programs().used().get(LimitedCall.ID.name());
-        if (use == null || !use.members().contains(member)) {
-            return peers.allSupport(VersionedStore.UPGRADE, List.of(member));
-        }
-        return peers.features(member).map(has -> has.has(VersionedStore.UPGRADE)).orElse(true);
     }
 
     /**
@@ -249,7 +222,7 @@ public final class TimeCorrection implements NodeService, StatusPart {
         if (isCorrectable(gap)) {
             return correct(status, gap);
         }
-        if (hasLagToRecord(status)) {
+        if (hasLagToRecord(status) && mayChangeOffset()) {
             return recordLag(status);
         }
         return isStoredTimeStale()
@@ -314,19 +287,11 @@ public final class TimeCorrection implements NodeService, StatusPart {
                     "set the clocks right, which show a date before 2020",
                     "timedatectl");
         } else {
-            String remedy =
-                    memberWithoutOffsets()
-                            .map(
-                                    member ->
-                                            "run node "
-                                                    + member
-                                                    + " with this build and without kv.allow_downgrade, or remove it")
-                            .orElse("make the cluster accept writes");
             StatusPart.concern(
                     status,
                     ConcernKind.CLUSTER_TIME,
                     problem,
-                    remedy + ", so that the leader can correct the time",
+                    "make the cluster accept writes, so that the leader can correct the time",
                     "quorate cluster explain");
         }
     }

@@ -103,14 +103,7 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
         this.database = database(node, engine, store, clocks);
         this.correction =
                 new TimeCorrection(
-                        config,
-                        engine,
-                        store,
-                        database,
-                        clocks,
-                        peers,
-                        node.transport(),
-                        scheduler);
+                        config, engine, store, database, clocks, node.transport(), scheduler);
         DeadlineGate gate =
                 new DeadlineGate(
                         config.engineLimits().proposalTimeout(),

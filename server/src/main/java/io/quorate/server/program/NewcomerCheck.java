@@ -47,20 +47,16 @@ public final class NewcomerCheck {
 
     /**
      * Checks a joining node. If programs are in use, the node must be running and answer. If no
-     * program is in use, the node may be down. If such a node later starts with a build that is too
-     * old, it stops by itself when it reaches the command in the log that upgrades the state, or at
-     * its first digest comparison.
+     * program is in use, the node may be down.
      *
      * @return completes exceptionally with {@link ProgramMissingException} if the node lacks a
      *     feature in use, or must answer and does not
      */
     public CompletionStage<Void> check(Member member) {
-        boolean mustAnswer = !store.programs().used().isEmpty();
-        boolean hasAddress = HostPort.problem(member.clientAddress()).isEmpty();
-        if (!mustAnswer && !(hasAddress && store.isUpgraded())) {
+        if (store.programs().used().isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        if (!hasAddress) {
+        if (HostPort.problem(member.clientAddress()).isPresent()) {
             return CompletableFuture.failedStage(noReport(member, "give its --client-address"));
         }
         return connections
@@ -73,7 +69,7 @@ public final class NewcomerCheck {
                         (status, failure) -> {
                             if (status != null && status.getNode() == member.id().value()) {
                                 admit(member.id(), Features.of(status));
-                            } else if (mustAnswer) {
+                            } else {
                                 throw noReport(
                                         member,
                                         "start it first, as a learner that answers at "
@@ -96,7 +92,7 @@ public final class NewcomerCheck {
                 store.programs().used().values().stream()
                         .map(ProgramUse::program)
                         .anyMatch(used -> Programs.isReserved(used.name()) && !features.has(used));
-        if (lacksForm || (store.isUpgraded() && !features.has(VersionedStore.UPGRADE))) {
+        if (lacksForm) {
             throw new ProgramMissingException(
                     "node "
                             + member

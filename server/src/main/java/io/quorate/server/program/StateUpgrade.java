@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Proposes the {@link VersionedStore#UPGRADE upgrade of the state} once every member supports it.
  * The upgrade rules out a downgrade, since older builds cannot read the new state. So a cluster
  * that is hardly used, with fewer than {@link #POSITION_MIN} applied positions, is left as it is,
- * unless it has keys that expire: they may need a time offset just when a member is down.
+ * unless it has keys that expire.
  */
 public final class StateUpgrade implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(StateUpgrade.class);

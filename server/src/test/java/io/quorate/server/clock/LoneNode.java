@@ -60,7 +60,7 @@ final class LoneNode extends FakeEngine implements Scheduler {
                         clocks::commandMillis,
                         bytes -> Optional.empty());
         this.correction =
-                new TimeCorrection(config, this, store, database, clocks, peers, transport, this);
+                new TimeCorrection(config, this, store, database, clocks, transport, this);
         clocks.start();
         correction.start();
     }

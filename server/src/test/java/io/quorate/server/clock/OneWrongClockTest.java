@@ -80,6 +80,8 @@ class OneWrongClockTest {
                     SplittableRandom random = new SplittableRandom(seed);
                     int size = new int[] {3, 3, 3, 2, 5}[random.nextInt(5)];
                     int[] all = IntStream.rangeClosed(1, size).toArray();
+                    configs.clear();
+                    settings = List.of("kv.allow_downgrade=" + (seed % 2 == 0));
                     begin(
                             size,
                             error(random),
@@ -169,7 +171,24 @@ class OneWrongClockTest {
         assertThat(cluster.state.programs().deadlines().next()).isNotEqualTo(Keyspace.NEVER);
         pass(1_000);
         assertThat(cluster.state.programs().deadlines().next()).isEqualTo(Keyspace.NEVER);
-        assertThat(cluster.state.isUpgraded()).isEqualTo(!mayBeDowngraded);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sessionOutlastsItsLeaderThoughTheThirdNodeHadNeverRun(boolean mayBeDowngraded) {
+        settings = List.of("kv.allow_downgrade=" + mayBeDowngraded);
+        cluster = new ModelCluster(3, this::config);
+        cluster.clockErrors[1] = -HOUR;
+        cluster.start(1, 2);
+        cluster.elect(1);
+        succeed(openSession());
+        cluster.stop(1, 2);
+        cluster.start(1, 2, 3);
+        pass(2_000);
+        cluster.elect(3);
+        succeed(openSession());
+
+        assertThat(cluster.shortenedMillis()).isLessThan(100);
     }
 
     @Test

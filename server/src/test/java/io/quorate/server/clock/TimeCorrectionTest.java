@@ -163,18 +163,15 @@ class TimeCorrectionTest {
     }
 
     @Test
-    void memberThatMayBeDowngradedIsNamedAndCallsGoOn() {
+    void memberThatMayBeDowngradedHoldsUpNoCorrection() {
         config = configs.config(1, "kv.allow_downgrade=true");
         startWithAKey(8 * HOUR, HOUR);
         restart(0, 0);
         node.advance(MINUTE);
 
-        assertThat(store.isUpgraded()).isFalse();
-        assertThat(node.clocks.awaitsComparison()).isFalse();
-        assertThat(node.concerns().get(0).text())
-                .contains(
-                        "the cluster's time is 28800 s ahead of the nodes' clocks",
-                        "run node 1 with this build and without kv.allow_downgrade");
+        assertThat(timeError()).isZero();
+        assertThat(timeLeft()).isEqualTo(59 * MINUTE);
+        assertThat(node.concerns()).isEmpty();
     }
 
     @Test

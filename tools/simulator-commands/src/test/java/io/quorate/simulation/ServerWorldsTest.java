@@ -27,7 +27,6 @@ class ServerWorldsTest {
         String[] cases = {
             "correction for AHEAD_AT_FIRST",
             "correction for BEHIND_FOR_A_WHILE",
-            "wrong time reported",
             "divergence",
             "expiry",
             "forwarded write",

@@ -137,12 +137,4 @@ final class ServerNode implements SimServer.Instance {
                         - HostScheduler.START_MILLIS
                         - host.worldMillis();
     }
-
-    boolean reportsWrongTime() {
-        return server != null
-                && server.status().getConcernsList().stream()
-                        .anyMatch(
-                                concern ->
-                                        concern.getProblem().startsWith("the cluster's time is"));
-    }
 }

@@ -231,12 +231,13 @@ final class ServerWorld implements SimServer {
     private Optional<String> decided(KvCommand.Run run) {
         if (run.program().version() == 2) {
             seen.add(run.program().name());
-            if (run.program().equals(VersionedStore.UPGRADE)
-                    && !run.arguments().isEmpty()
-                    && commonError != CommonError.NONE) {
+            // Every member can apply a correction, also one that does not agree to the upgrade.
+            boolean isCorrection =
+                    run.program().equals(VersionedStore.UPGRADE) && !run.arguments().isEmpty();
+            if (isCorrection && commonError != CommonError.NONE) {
                 seen.add("correction for " + commonError);
             }
-            if (upgraded.size() < size) {
+            if (!isCorrection && upgraded.size() < size) {
                 return Optional.of(
                         run.program() + " is used, but only nodes " + upgraded + " have it");
             }
@@ -322,11 +323,6 @@ final class ServerWorld implements SimServer {
                 .allMatch(node -> Math.abs(node.timeErrorMillis()) <= DRIFT_MILLIS_MAX)) {
             return Optional.empty();
         }
-        if (upgraded.size() < size
-                && nodes.values().stream().anyMatch(ServerNode::reportsWrongTime)) {
-            seen.add("wrong time reported");
-            return Optional.empty();
-        }
-        return Optional.of("the cluster's time is right, or reported since a member is too old");
+        return Optional.of("the cluster's time is right");
     }
 }
