@@ -18,7 +18,7 @@ final class LimitOptions {
             names = "--replicas",
             paramLabel = "N",
             description =
-                    "How many nodes have its data: 1, 3 or 5 (at first: 3, or 1 in a smaller cluster).")
+                    "How many nodes have its data: 1, 3 or 5 (at first: 3; in a smaller cluster 1, until the cluster has three nodes).")
     private @Nullable Integer replicas;
 
     @Option(

@@ -47,6 +47,10 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
                 .put("created", Instant.ofEpochMilli(entry().getCreatedMillis()).toString())
                 .put("source", entry().hasRestore() ? entry().getRestore().getSource() : null)
                 .put("nodes", entry().getNodesList())
+                .put(
+                        "chosenReplicas",
+                        entry().getChosenReplicas() == 0 ? null : entry().getChosenReplicas())
+                .put("whyOneCopy", status.getWhyOneCopy().isEmpty() ? null : status.getWhyOneCopy())
                 .put("leader", status.getLeader() == 0 ? null : status.getLeader())
                 .put("replicas", status.getReplicasList().stream().map(this::json).toList())
                 .put("ports", object(entry().getPortsMap()))
@@ -104,6 +108,9 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
                         : ", created with " + new TreeMap<>(entry().getSettingsMap()));
         if (entry().hasRestore()) {
             out.printf("source     %s%n", entry().getRestore().getSource());
+        }
+        if (!status.getWhyOneCopy().isEmpty()) {
+            out.printf("copies     only one: %s%n", status.getWhyOneCopy());
         }
         out.printf("size       %s%s%n", size(), entry().getQuotaBytes() == 0 ? ", no quota" : "");
         out.printf(
@@ -218,10 +225,16 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
     }
 
     private static String remarks(NamespaceStatus status) {
-        return status.getReplicasList().stream()
-                .filter(replica -> !remark(replica).isEmpty())
-                .map(replica -> "node " + replica.getNode() + ": " + remark(replica))
-                .collect(Collectors.joining("; "));
+        List<String> remarks = new ArrayList<>();
+        if (!status.getWhyOneCopy().isEmpty()) {
+            remarks.add("only one copy: " + status.getWhyOneCopy());
+        }
+        for (ReplicaStatus replica : status.getReplicasList()) {
+            if (!remark(replica).isEmpty()) {
+                remarks.add("node " + replica.getNode() + ": " + remark(replica));
+            }
+        }
+        return String.join("; ", remarks);
     }
 
     /** What a namespace that starts or moves is waiting for. */

@@ -130,6 +130,8 @@ final class NamespaceConcerns implements StatusPart {
                                 ids(all, NamespaceConcerns::seemsStopped),
                                 stoppedSinceNanos,
                                 OUTAGE_NANOS));
+        Set<Long> single =
+                Sets.difference(ids(all, each -> !each.getWhyOneCopy().isEmpty()), stopped);
         Set<Long> missing = ids(all, this::lacksOwnReplica);
         Set<Long> troubled =
                 Sets.difference(
@@ -138,6 +140,9 @@ final class NamespaceConcerns implements StatusPart {
         List<String> found = new ArrayList<>();
         if (!stopped.isEmpty()) {
             found.add(count(stopped) + " cannot serve");
+        }
+        if (!single.isEmpty()) {
+            found.add("there is only one copy of " + count(single));
         }
         if (!missing.isEmpty()) {
             found.add("node " + self + " does not run its replica of " + count(missing));

@@ -67,6 +67,7 @@ public record MovePlans(List<NamespaceNode> nodes) {
             }
         }
         warnOfBlockedMoves(plan, catalog);
+        warnOfSingleCopies(plan, catalog);
         nodes.stream()
                 .filter(node -> !node.getUp() && !drained.contains(node.getNode()))
                 .forEach(
@@ -101,6 +102,16 @@ public record MovePlans(List<NamespaceNode> nodes) {
                 plan.addWarnings(
                         "namespace %s moves only once a majority runs: %s; if those are lost or removed, delete it, and restore a backup"
                                 .formatted(quorum.namespace(), quorum.text()));
+            }
+        }
+    }
+
+    private void warnOfSingleCopies(MovePlan.Builder plan, NamespaceCatalog catalog) {
+        for (NamespaceStatus status : Overviews.of(catalog, nodes).getNamespacesList()) {
+            if (!status.getWhyOneCopy().isEmpty() && !status.getMoving()) {
+                plan.addWarnings(
+                        "namespace %s has only one copy: %s"
+                                .formatted(status.getEntry().getName(), status.getWhyOneCopy()));
             }
         }
     }

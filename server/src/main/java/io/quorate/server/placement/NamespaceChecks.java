@@ -100,26 +100,28 @@ final class NamespaceChecks {
     /** The nodes that are to get a replica must have what the running replicas use. */
     static void requireSupport(
             NamespaceOrBuilder namespace, List<Integer> after, List<NamespaceNode> nodes) {
-        List<ReplicaState> replicas =
-                nodes.stream()
-                        .filter(node -> node.getUp() && node.containsReplicas(namespace.getGroup()))
-                        .map(node -> node.getReplicasOrThrow(namespace.getGroup()))
-                        .toList();
-        nodes.stream()
-                .filter(
-                        node ->
-                                after.contains(node.getNode())
-                                        && !namespace.getNodesList().contains(node.getNode()))
-                .flatMap(node -> replicas.stream().flatMap(replica -> lack(node, replica).stream()))
-                .findFirst()
-                .ifPresent(
-                        why -> {
-                            throw invalid(
-                                    "namespace "
-                                            + namespace.getName()
-                                            + " cannot move, since "
-                                            + why);
-                        });
+        for (NamespaceNode node : nodes) {
+            if (after.contains(node.getNode())
+                    && !namespace.getNodesList().contains(node.getNode())) {
+                Optional<String> why = lack(namespace, node, nodes);
+                if (why.isPresent()) {
+                    throw invalid(
+                            "namespace "
+                                    + namespace.getName()
+                                    + " cannot move, since "
+                                    + why.get());
+                }
+            }
+        }
+    }
+
+    /** What a node lacks of the engine and the programs that the running replicas use. */
+    static Optional<String> lack(
+            NamespaceOrBuilder namespace, NamespaceNode node, List<NamespaceNode> nodes) {
+        return nodes.stream()
+                .filter(each -> each.getUp() && each.containsReplicas(namespace.getGroup()))
+                .flatMap(each -> lack(node, each.getReplicasOrThrow(namespace.getGroup())).stream())
+                .findFirst();
     }
 
     private static Optional<String> lack(NamespaceNode node, ReplicaState replica) {

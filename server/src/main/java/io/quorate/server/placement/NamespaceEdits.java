@@ -28,7 +28,6 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
 
     private static final long HISTORY_VERSIONS = 25_000;
     private static final long HISTORY_BYTES = 16 << 20;
-    private static final int REPLICAS = 3;
 
     /** Adds a namespace. The request must name the engine. */
     public void create(
@@ -38,7 +37,7 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
         if (isCreated(catalog, wanted)) {
             return;
         }
-        int usual = nodes.size() < REPLICAS ? 1 : REPLICAS;
+        int usual = nodes.size() < Growth.USUAL_REPLICAS ? 1 : Growth.USUAL_REPLICAS;
         int replicas = request.getReplicas() == 0 ? usual : request.getReplicas();
         Namespace numbered = wanted.toBuilder().setGroup(nextGroup(catalog)).build();
         NamespaceChecks.requireReplicas(replicas);
@@ -55,6 +54,7 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
                         .clearLeaving()
                         .clearNodes()
                         .addAllNodes(placed)
+                        .setChosenReplicas(request.getReplicas())
                         .setFounder(placed.get(numbered.getGroup() % placed.size()))
                         .setPhase(Namespace.Phase.FOUNDING)
                         .setCreatedMillis(nowMillis));
@@ -145,6 +145,9 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
             List<Integer> after = sites(catalog).resize(namespace.build(), request.getReplicas());
             NamespaceChecks.requireSupport(namespace, after, nodes);
             replan(namespace, after);
+        }
+        if (request.hasReplicas()) {
+            namespace.setChosenReplicas(request.getReplicas());
         }
     }
 

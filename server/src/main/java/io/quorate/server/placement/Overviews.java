@@ -96,12 +96,15 @@ public final class Overviews {
                         .setRevision(catalog.getRevision())
                         .addAllNodes(nodes)
                         .addAllDrained(catalog.getDrainedList());
-        catalog.getNamespacesList()
-                .forEach(namespace -> overview.addNamespaces(status(namespace, nodes)));
+        Growth growth = new Growth(nodes);
+        for (Namespace namespace : catalog.getNamespacesList()) {
+            overview.addNamespaces(status(namespace, nodes, growth.outlook(catalog, namespace)));
+        }
         return overview.build();
     }
 
-    private static NamespaceStatus status(Namespace namespace, List<NamespaceNode> nodes) {
+    private static NamespaceStatus status(
+            Namespace namespace, List<NamespaceNode> nodes, Growth.Outlook outlook) {
         List<ReplicaStatus.Builder> replicas = replicas(namespace, nodes);
         List<ReplicaStatus.Builder> running =
                 replicas.stream()
@@ -129,10 +132,29 @@ public final class Overviews {
                                         : running.get(0).getState().getEngine())
                         .setMoving(
                                 namespace.getPhase() != Namespace.Phase.SETTLED
+                                        || outlook instanceof Growth.Outlook.Grows
                                         || replicas.size() > namespace.getNodesCount())
                         .addAllReplicas(
                                 replicas.stream().map(ReplicaStatus.Builder::build).toList());
+        if (nodes.size() > 1 && Growth.wantedReplicas(namespace) > 1 && hasOneCopy(status)) {
+            status.setWhyOneCopy(
+                    outlook instanceof Growth.Outlook.Stays stays
+                            ? stays.why()
+                            : "it is about to grow");
+        }
         return status.setState(state(status)).build();
+    }
+
+    /** A joining replica has the data once it votes. */
+    private static boolean hasOneCopy(NamespaceStatus.Builder status) {
+        long copies =
+                status.getReplicasList().stream()
+                        .filter(
+                                each ->
+                                        each.getCourse() != ReplicaStatus.Course.JOINING
+                                                || each.getState().getVotes())
+                        .count();
+        return copies == 1 && status.getEntry().getReady() && !status.getEntry().getEnding();
     }
 
     private static String state(NamespaceStatus.Builder status) {

@@ -41,6 +41,7 @@ final class OwnRoom implements NodeInfoPart {
                 NodeRoom.newBuilder()
                         .setZone(config.zone())
                         .setHeapBytes(Runtime.getRuntime().maxMemory())
+                        .setRecordsChosenReplicas(true)
                         .setAllowsDowngrade(config.allowsDowngrade())
                         .addAllEngines(new TreeSet<>(config.engines().keySet()))
                         .build();

@@ -17,7 +17,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** The catalog and the nodes' reports, in the terms of {@link Placement}. */
 final class Sites {
@@ -103,6 +102,11 @@ final class Sites {
         return resize(groups, namespace, replicas);
     }
 
+    /** As {@link #resize}, but returns fewer nodes if too few have room. */
+    List<Integer> find(Namespace namespace, int replicas) {
+        return numbers(Placement.resize(sites, groups, namespace.getGroup(), replicas));
+    }
+
     private List<Integer> resize(List<PlacedGroup> all, Namespace namespace, int replicas) {
         List<Integer> found = numbers(Placement.resize(sites, all, namespace.getGroup(), replicas));
         if (found.size() < replicas) {
@@ -126,16 +130,20 @@ final class Sites {
 
     /** Explains why no other nodes than these can have a replica. */
     String lack(Namespace namespace, int replicas, List<Integer> found) {
-        String reasons =
-                sites.stream()
-                        .filter(site -> !found.contains(site.node().value()))
-                        .map(site -> "node " + site.node() + " " + whyNot(site, namespace))
-                        .collect(Collectors.joining(", "));
+        String reasons = String.join(", ", obstacles(namespace, found));
         return "namespace %s needs %d nodes, and %s; add a node, or give it fewer replicas"
                 .formatted(
                         namespace.getName(),
                         replicas,
                         reasons.isEmpty() ? "the cluster has " + sites.size() : reasons);
+    }
+
+    /** For each node but these, why it cannot have a replica. */
+    List<String> obstacles(Namespace namespace, List<Integer> found) {
+        return sites.stream()
+                .filter(site -> !found.contains(site.node().value()))
+                .map(site -> "node " + site.node() + " " + whyNot(site, namespace))
+                .toList();
     }
 
     private String whyNot(Site site, Namespace namespace) {

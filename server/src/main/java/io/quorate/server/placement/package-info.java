@@ -6,7 +6,8 @@
  * <ul>
  *   <li>Changes of the catalog: {@link NamespaceEdits}, {@code NamespaceChecks}, {@code
  *       EngineCheck}, {@code DeletionCall}, {@code Deletion}.
- *   <li>Where replicas go: {@link MovePlans}, {@code Sites}, {@code OwnRoom}, {@code ReplicaHeap}.
+ *   <li>Where replicas go: {@link MovePlans}, {@code Growth}, {@code GrowthWatch}, {@code Sites},
+ *       {@code OwnRoom}, {@code ReplicaHeap}.
  *   <li>What runs: {@link Overviews}. {@link RunningQuorum} says whether a namespace can do without
  *       a node, and {@link NamespaceLoad} how busy it is.
  *   <li>Restores: {@link BackupUploads}.

@@ -69,7 +69,10 @@ public enum ConcernKind {
 
     /** Scheduled backups fail, or are overdue. */
     BACKUP,
-    /** Further namespaces have a replica that does not run, no leader, or concerns of their own. */
+    /**
+     * Further namespaces have a replica that does not run, no leader, a single copy that nobody has
+     * chosen, or concerns of their own.
+     */
     NAMESPACES;
 
     /** The name in the status and the metrics, such as {@code certificate-expiry}. */

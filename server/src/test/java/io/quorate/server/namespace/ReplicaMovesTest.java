@@ -3,11 +3,13 @@ package io.quorate.server.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.quorate.admin.v1.Namespace;
 import io.quorate.api.Bytes;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.v1.WriteRequest;
+import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
@@ -20,6 +22,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class ReplicaMovesTest {
@@ -58,6 +62,31 @@ class ReplicaMovesTest {
                                     .removeNamespaces(0));
             TestNodes.await(() -> !Files.exists(folderOf(nodes, 4).resolve("1")));
             awaitValue(namespaces, 4, "jobs", "j");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void aNamespaceWithoutAChosenSizeGrowsAndOutlivesItsFirstNode(String engine)
+            throws IOException {
+        try (TestNodes nodes = TestNodes.replicated(directory, 3)) {
+            TestNamespaces namespaces = new TestNamespaces(nodes);
+            nodes.leader();
+            namespaces.create("shop", engine, 1);
+            put(namespaces, 1, "shop", "before");
+
+            namespaces.edit(1, "shop", Namespace.Builder::clearChosenReplicas);
+            LocalCatalog catalog = namespaces.part(2, LocalCatalog.class);
+            TestNodes.await(
+                    () -> {
+                        Namespace shop = catalog.known("shop").orElseThrow();
+                        return shop.getNodesCount() == 3
+                                && shop.getPhase() == Namespace.Phase.SETTLED;
+                    });
+            awaitValue(namespaces, 2, "shop", "before");
+            nodes.stop(1);
+            put(namespaces, 2, "shop", "after");
+            awaitValue(namespaces, 3, "shop", "after");
         }
     }
 

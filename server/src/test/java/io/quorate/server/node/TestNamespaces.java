@@ -54,6 +54,7 @@ public final class TestNamespaces {
                                         .setEngine(engine)
                                         .setFounder(replicas[0])
                                         .addAllNodes(List.of(replicas))
+                                        .setChosenReplicas(replicas.length)
                                         .setHistoryVersions(10_000)
                                         .setHistoryBytes(8 << 20)));
         awaitSettled(replicas[0], name);
@@ -76,6 +77,7 @@ public final class TestNamespaces {
                                                 .toList())
                                 .clearNodes()
                                 .addAllNodes(List.of(replicas))
+                                .setChosenReplicas(replicas.length)
                                 .setPhase(Namespace.Phase.MOVING));
         awaitSettled(replicas[0], name);
     }

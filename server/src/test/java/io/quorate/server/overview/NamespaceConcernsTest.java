@@ -59,6 +59,12 @@ class NamespaceConcernsTest {
     }
 
     @Test
+    void aSingleCopyThatNobodyHasChosenIsReportedAtOnce() {
+        shop.setWhyOneCopy("node 3 is drained");
+        assertThat(after(0)).isEqualTo("there is only one copy of a namespace");
+    }
+
+    @Test
     void anOwnReplicaThatDoesNotRunIsReportedAtOnce() {
         shop.getReplicasBuilder(0).clearState();
         assertThat(after(0)).isEqualTo("node 1 does not run its replica of a namespace");
