@@ -50,6 +50,7 @@ final class NamespaceConcerns implements StatusPart {
     private final NodeId self;
     private final Supplier<List<NamespaceStatus>> namespaces;
     private final BooleanSupplier isAlone;
+    private final BooleanSupplier awaitsUpgrade;
     private final Predicate<String> hasConcerns;
     private final LongSupplier nanoTime;
     private final Map<Long, Long> troubledSinceNanos = new HashMap<>();
@@ -71,23 +72,27 @@ final class NamespaceConcerns implements StatusPart {
                                 ? List.of()
                                 : overviews.known().getNamespacesList(),
                 () -> catalog.known().getNamespacesCount() == 0,
+                overviews::awaitsUpgrade,
                 name -> open.get(name).filter(KvReplica::needsPerson).isPresent(),
                 scheduler::nanoTime);
     }
 
     /**
      * @param isAlone whether {@code default} is the only namespace
+     * @param awaitsUpgrade whether a member's release keeps the namespaces from growing
      * @param hasConcerns whether this node's replica of a namespace reports any
      */
     NamespaceConcerns(
             NodeId self,
             Supplier<List<NamespaceStatus>> namespaces,
             BooleanSupplier isAlone,
+            BooleanSupplier awaitsUpgrade,
             Predicate<String> hasConcerns,
             LongSupplier nanoTime) {
         this.self = self;
         this.namespaces = namespaces;
         this.isAlone = isAlone;
+        this.awaitsUpgrade = awaitsUpgrade;
         this.hasConcerns = hasConcerns;
         this.nanoTime = nanoTime;
         this.countedNanos = nanoTime.getAsLong() - FRESH_NANOS;
@@ -141,7 +146,9 @@ final class NamespaceConcerns implements StatusPart {
         if (!stopped.isEmpty()) {
             found.add(count(stopped) + " cannot serve");
         }
-        if (!single.isEmpty()) {
+        // A rolling upgrade waits for a healthy status at each node, and only its end lets them
+        // grow.
+        if (!single.isEmpty() && !awaitsUpgrade.getAsBoolean()) {
             found.add("there is only one copy of " + count(single));
         }
         if (!missing.isEmpty()) {

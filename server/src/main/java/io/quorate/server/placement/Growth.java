@@ -68,13 +68,16 @@ record Growth(List<NamespaceNode> nodes) {
         if (!isSettledAndLed(namespace)) {
             return new Outlook.Stays("it grows once it is ready");
         }
-        for (NamespaceNode node : nodes) {
-            // Such a node would let an operator choose one replica, and not record that.
-            if (node.hasRoom() && !node.getRoom().getRecordsChosenReplicas()) {
-                return new Outlook.Stays("it grows once node " + node.getNode() + " is upgraded");
-            }
+        if (awaitsUpgrade()) {
+            return new Outlook.Stays("it grows once all nodes are upgraded");
         }
         return place(catalog, namespace, next);
+    }
+
+    /** Whether a member would let an operator choose a number of replicas, and not record it. */
+    boolean awaitsUpgrade() {
+        return nodes.stream()
+                .anyMatch(node -> node.hasRoom() && !node.getRoom().getRecordsChosenReplicas());
     }
 
     /** Replicas join through the group's leader. An entry that a restore left behind has none. */

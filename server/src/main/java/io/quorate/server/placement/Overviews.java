@@ -55,6 +55,11 @@ public final class Overviews {
         return of(catalog.known(), nodes());
     }
 
+    /** Whether no namespace grows, since a member runs release 0.6.0 or an earlier one. */
+    public boolean awaitsUpgrade() {
+        return new Growth(nodes()).awaitsUpgrade();
+    }
+
     /** The members of the cluster. */
     List<NamespaceNode> nodes() {
         EngineStatus status = cluster.status();

@@ -15,12 +15,14 @@ class NamespaceConcernsTest {
 
     private final NamespaceStatus.Builder shop = NamespaceStatus.newBuilder();
     private long seconds;
+    private boolean awaitsUpgrade;
     private boolean hasConcerns;
     private final NamespaceConcerns concerns =
             new NamespaceConcerns(
                     NodeId.of(1),
                     () -> List.of(shop.build()),
                     () -> false,
+                    () -> awaitsUpgrade,
                     name -> hasConcerns,
                     () -> TimeUnit.SECONDS.toNanos(seconds));
 
@@ -59,9 +61,11 @@ class NamespaceConcernsTest {
     }
 
     @Test
-    void aSingleCopyThatNobodyHasChosenIsReportedAtOnce() {
+    void aSingleCopyThatNobodyHasChosenIsReportedUnlessThatWouldHoldUpAnUpgrade() {
         shop.setWhyOneCopy("node 3 is drained");
         assertThat(after(0)).isEqualTo("there is only one copy of a namespace");
+        awaitsUpgrade = true;
+        assertThat(after(1)).isEmpty();
     }
 
     @Test

@@ -160,7 +160,7 @@ class GrowthTest {
     void waitsForAMemberThatWouldNotRecordAChoice() {
         addNodes(3);
         change(4, node -> node.getRoomBuilder().clearRecordsChosenReplicas());
-        assertStays("once node 4 is upgraded");
+        assertStays("once all nodes are upgraded");
     }
 
     @Test
