@@ -179,7 +179,9 @@ final class OperationCheck {
     private void promoteLearnerBehind() {
         run("the preparation", admin -> admin.demote(third.id()));
         begin(LastingCondition.FOLLOWER_BEHIND);
-        load.pass(10 * SECOND);
+        // Long enough for a lag, and in some worlds short enough for the learner's answer to the
+        // leader to arrive before the change times out.
+        load.pass(5 * SECOND);
         CompletableFuture<?> promoted = ask(admin -> admin.promote(third.id()));
         load.pass(30 * SECOND);
         if (promoted.isDone() && !promoted.isCompletedExceptionally()) {
