@@ -644,7 +644,7 @@ exception ErrorDetail {
   // NOT_LEADER, NO_QUORUM, OVERLOADED, DISK_FULL, TIMEOUT, UNAVAILABLE, STALE_MEMBERSHIP,
   // PROGRAM_MISSING. The write may have taken effect: OUTCOME_UNKNOWN. The caller may not do this:
   // UNAUTHENTICATED, PERMISSION_DENIED, ADMIN_CLOSED. The node is at fault: DIVERGED, CORRUPT,
-  // INTERNAL. Newer nodes may send others.
+  // INTERNAL. The call has named another cluster: OTHER_CLUSTER. Newer nodes may send others.
   1: string code
   2: string message
   // Whether a write may still have taken effect.
@@ -658,6 +658,8 @@ exception ErrorDetail {
   // Tells errors of one code apart: QUOTA_FULL for DISK_FULL, INVARIANT_VIOLATED for
   // INVALID_OPERATION. Usually empty. Newer nodes may send others.
   7: string reason
+  // For OTHER_CLUSTER: the node's cluster, as NAME/HISTORY/VERSION/UNIX_MILLIS.
+  8: string cluster
 }
 
 struct TopRequest {
@@ -751,6 +753,8 @@ struct TopKeySize {
 // Each function takes the call's timeout in milliseconds (0 for none), and the caller's token. The
 // token is needed only if the node authenticates callers and the caller has presented no
 // certificate. To name a namespace, use the multiplexed protocol, with it as the service's name.
+// A further argument, 4: string cluster, names the cluster that the call is meant for, as the
+// header quorate-cluster does with gRPC.
 service KvService {
   WriteReply write(1: WriteRequest request, 2: i64 timeout_millis, 3: string auth_token)
       throws (1: ErrorDetail failure)

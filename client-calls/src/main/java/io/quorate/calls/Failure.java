@@ -1,11 +1,15 @@
 package io.quorate.calls;
 
+import io.quorate.api.session.ClusterIdentity;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Why one attempt of a call has failed, in the terms that decide about the next.
  *
  * @param isOutcomeUnknown whether the attempt may have taken effect
  * @param isRetryable whether another attempt may succeed
  * @param leader the endpoint that the node has named as the leader's; empty for none
+ * @param cluster the node's cluster, for {@link Kind#OTHER_CLUSTER}; otherwise null
  * @param cause the failure in the protocol's own terms
  */
 public record Failure(
@@ -14,6 +18,7 @@ public record Failure(
         boolean isOutcomeUnknown,
         boolean isRetryable,
         String leader,
+        @Nullable ClusterIdentity cluster,
         Throwable cause) {
 
     /** How the attempt has ended. */
@@ -22,6 +27,10 @@ public record Failure(
         NOT_LEADER,
         /** The node has answered that it could not finish the call in time. */
         TIMED_OUT,
+        /** The node does not belong to the cluster that the call has named. */
+        OTHER_CLUSTER,
+        /** The node does not know the client's credentials. */
+        UNKNOWN_CALLER,
         /** The node has answered with another error. */
         REFUSED,
         /** The node has not answered within the attempt's timeout. */
@@ -35,7 +44,16 @@ public record Failure(
         return kind != Kind.SILENT && kind != Kind.BROKEN;
     }
 
+    /** Whether the node has refused the client rather than the call, so that another may serve. */
+    public boolean isTurnedAway() {
+        return kind == Kind.OTHER_CLUSTER || kind == Kind.UNKNOWN_CALLER;
+    }
+
     Failure withMessage(String other) {
-        return new Failure(kind, other, isOutcomeUnknown, isRetryable, leader, cause);
+        return new Failure(kind, other, isOutcomeUnknown, isRetryable, leader, cluster, cause);
+    }
+
+    Failure retryable() {
+        return new Failure(kind, message, isOutcomeUnknown, true, leader, cluster, cause);
     }
 }

@@ -16,6 +16,7 @@ public final class Resumption {
     private final Routes<?> routes;
     private final Retries retries;
     private final long timeoutNanos;
+    private final Refusals refusals;
     private String endpoint;
 
     /** The number of streams that have failed since the last reply of any node. */
@@ -35,6 +36,7 @@ public final class Resumption {
     public Resumption(Routes<?> routes, Retries retries, long timeoutNanos) {
         this.routes = routes;
         this.retries = retries;
+        this.refusals = new Refusals(routes);
         this.timeoutNanos = timeoutNanos;
         this.endpoint = routes.target();
         this.retryAtNanos = routes.nanoTime();
@@ -56,10 +58,16 @@ public final class Resumption {
      * @param hasAdvanced whether it has moved the place on
      */
     public void onReply(boolean hasAdvanced) {
+        refusals.clear();
         failedAttempts = 0;
         if (hasAdvanced) {
             failuresWithoutProgress = 0;
         }
+    }
+
+    /** The failure of the stream, as {@link Refusals#judge} sees it. */
+    public Failure judge(Failure failure) {
+        return refusals.judge(endpoint, failure);
     }
 
     /**

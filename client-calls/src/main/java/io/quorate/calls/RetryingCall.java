@@ -28,6 +28,12 @@ public final class RetryingCall<N extends Node, A> {
     private final long deadlineNanos;
     private final CompletableFuture<A> result = new CompletableFuture<>();
 
+    /** Null until an attempt has failed. */
+    private @Nullable Refusals refusals;
+
+    /** A suffix for the error message: the last endpoint that has turned the client away. */
+    private String passedOver = "";
+
     private int attempts;
     private int pauses;
 
@@ -111,7 +117,7 @@ public final class RetryingCall<N extends Node, A> {
                     } else {
                         Failure known = request.failureOf(failure);
                         recordHealth(route, node, known);
-                        onFailure(route, request.explain(route.endpoint(), known));
+                        onFailure(route, judge(route, request.explain(route.endpoint(), known)));
                     }
                 });
     }
@@ -158,6 +164,13 @@ public final class RetryingCall<N extends Node, A> {
         routes.avoidAfter(route.endpoint(), failure);
     }
 
+    private Failure judge(Route route, Failure failure) {
+        if (refusals == null) {
+            refusals = new Refusals(routes);
+        }
+        return refusals.judge(route.endpoint(), failure);
+    }
+
     private void onFailure(Route route, Failure failure) {
         if (onUnknownOutcome != OnUnknownOutcome.IGNORE && failure.isOutcomeUnknown()) {
             unknownOutcome = failure.message();
@@ -183,7 +196,7 @@ public final class RetryingCall<N extends Node, A> {
         String leader = failure.leader();
         boolean canForward = request.canBeForwarded();
         boolean redirectFailed =
-                !failure.isAnswer()
+                (!failure.isAnswer() || failure.isTurnedAway())
                         && !failure.isOutcomeUnknown()
                         && !routes.isListed(failed.endpoint())
                         && !lastListed.isEmpty();
@@ -248,16 +261,23 @@ public final class RetryingCall<N extends Node, A> {
      * since the last attempt may have had almost no time.
      */
     private Failure errorAfter(Route route, Failure failure) {
-        if (reported == null || failure.isAnswer()) {
+        if (failure.isTurnedAway()
+                && failure.isRetryable()
+                && reported != null
+                && reported.isAnswer()
+                && !reported.isTurnedAway()) {
+            passedOver = "; " + failure.message();
+        } else if (reported == null || failure.isAnswer()) {
             reported = failure;
         } else if (!reported.isAnswer()) {
             reported = failure.kind() == Failure.Kind.SILENT ? reported : failure;
         } else if (reported.leader().equals(route.endpoint())) {
             leaderProblem = "; " + failure.message();
         }
-        return reported.kind() == Failure.Kind.NOT_LEADER
-                ? reported.withMessage(reported.message() + leaderProblem)
-                : reported;
+        String suffix = reported.kind() == Failure.Kind.NOT_LEADER ? leaderProblem : "";
+        return reported.isTurnedAway()
+                ? reported
+                : reported.withMessage(reported.message() + suffix + passedOver);
     }
 
     /** Fails the call; without an error, because the client is closed. */

@@ -116,10 +116,14 @@ public final class Routes<N extends Node> {
         }
     }
 
-    /** As {@link #avoid}, if the failure suggests that the node is in trouble. */
+    /**
+     * As {@link #avoid}, if the failure suggests that the node is in trouble, or not the client's.
+     */
     public void avoidAfter(String endpoint, Failure failure) {
         // The node may time out before the client does, so treat its timeout like no response.
-        if (!failure.isAnswer() || failure.kind() == Failure.Kind.TIMED_OUT) {
+        if (!failure.isAnswer()
+                || failure.kind() == Failure.Kind.TIMED_OUT
+                || failure.isTurnedAway()) {
             avoid(endpoint);
         }
     }

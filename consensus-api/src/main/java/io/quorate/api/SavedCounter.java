@@ -47,6 +47,16 @@ public record SavedCounter(long value, long timeMillis) {
         return Math.addExact(saved, elapsedMillis * COUNTS_PER_MILLI + 1);
     }
 
+    /**
+     * Whether a counter with this value was restored later than a Unix time. One that has only
+     * counted stays far below the time's count. Internal.
+     *
+     * @hidden
+     */
+    public static boolean wasResumedAfter(long value, long millis) {
+        return value > countAt(Math.max(millis, FIRST_MILLIS + YEAR_MILLIS));
+    }
+
     private static long countAt(long millis) {
         return (millis - FIRST_MILLIS) * COUNTS_PER_MILLI;
     }

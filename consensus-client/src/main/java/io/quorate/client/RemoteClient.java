@@ -35,9 +35,14 @@ public final class RemoteClient implements AutoCloseable {
     private final OpenCalls calls;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    RemoteClient(ClientHost host, List<String> endpoints, Duration timeout, OpenCalls calls) {
+    RemoteClient(
+            ClientHost host,
+            List<String> endpoints,
+            String cluster,
+            Duration timeout,
+            OpenCalls calls) {
         this.host = host;
-        this.groups = new Groups(host, endpoints, timeout);
+        this.groups = new Groups(host, endpoints, cluster, timeout);
         this.calls = calls;
     }
 

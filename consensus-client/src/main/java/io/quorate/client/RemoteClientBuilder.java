@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.admin.wire.TlsFiles;
+import io.quorate.api.ClusterId;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.support.Reloadable;
 import io.quorate.api.support.TypedText;
@@ -24,6 +25,7 @@ public final class RemoteClientBuilder {
 
     private final List<String> endpoints;
     private Duration timeout = SubmitLimits.DEFAULT.timeout();
+    private String cluster = "";
     private int callsMax = 100_000;
     private long bytesMax = 64 << 20;
     private Optional<TlsFiles> tls = Optional.empty();
@@ -41,6 +43,16 @@ public final class RemoteClientBuilder {
                         "endpoint '" + endpoint + "' is not host:port, such as localhost:7300");
             }
         }
+    }
+
+    /**
+     * Calls only a cluster with this name, as its replicas' builders give it. By default, the
+     * client chooses the cluster that most of its endpoints belong to. Either way, it stays with
+     * the cluster that it has found.
+     */
+    public RemoteClientBuilder cluster(String name) {
+        cluster = new ClusterId(name).name();
+        return this;
     }
 
     /**
@@ -156,6 +168,7 @@ public final class RemoteClientBuilder {
     // Only the simulator calls this.
     @SuppressWarnings("exports")
     public RemoteClient connectOn(ClientHost host) {
-        return new RemoteClient(host, endpoints, timeout, new OpenCalls(callsMax, bytesMax));
+        return new RemoteClient(
+                host, endpoints, cluster, timeout, new OpenCalls(callsMax, bytesMax));
     }
 }

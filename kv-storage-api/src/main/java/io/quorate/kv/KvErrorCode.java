@@ -81,6 +81,9 @@ public final class KvErrorCode {
     /** The caller is unknown to the node. */
     public static final String UNAUTHENTICATED = "UNAUTHENTICATED";
 
+    /** The node belongs to another cluster than the client. The call had no effect. */
+    public static final String OTHER_CLUSTER = "OTHER_CLUSTER";
+
     /** The caller is authenticated, but lacks the role that the call requires. */
     public static final String PERMISSION_DENIED = "PERMISSION_DENIED";
 

@@ -1,5 +1,7 @@
 package io.quorate.admin.wire;
 
+import io.quorate.api.session.ClusterCheck;
+import io.quorate.api.session.ClusterIdentity;
 import io.quorate.kv.v1.ErrorDetail;
 
 /** The error with which a node answers a call. */
@@ -26,6 +28,16 @@ public final class CallFailure extends RuntimeException {
                         .setCode(code.name())
                         .setMessage(bounded(message))
                         .setOutcomeUnknown(code == ErrorCode.OUTCOME_UNKNOWN)
+                        .build());
+    }
+
+    /** The refusal of a call that was meant for another cluster than the node's {@code own}. */
+    public static CallFailure otherCluster(ClusterIdentity own) {
+        return new CallFailure(
+                ErrorDetail.newBuilder()
+                        .setCode(ErrorCode.OTHER_CLUSTER.name())
+                        .setMessage(ClusterCheck.message(own))
+                        .setCluster(own.toString())
                         .build());
     }
 

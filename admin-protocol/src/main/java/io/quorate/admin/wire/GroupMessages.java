@@ -9,6 +9,7 @@ import io.quorate.api.EncodedResult;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.NodeId;
 import io.quorate.api.session.CallerFailure;
+import io.quorate.api.session.ClusterIdentity;
 import io.quorate.group.v1.Failure;
 import io.quorate.group.v1.Result;
 import io.quorate.group.v1.Thrown;
@@ -62,7 +63,10 @@ public final class GroupMessages {
                         .setMessage(CallFailure.bounded(String.valueOf(failure.getMessage())))
                         .setOutcomeUnknown(failure.isOutcomeUnknown());
         ConsensusError error = failure.error();
-        if (failure.code() == CallerFailure.Code.PLACE_GONE) {
+        ClusterIdentity cluster = failure.cluster();
+        if (cluster != null) {
+            message.setSubject(cluster.toString());
+        } else if (failure.code() == CallerFailure.Code.PLACE_GONE) {
             message.setSubject(failure.oldestPlace().toString());
         } else if (error instanceof ConsensusError.Overloaded full) {
             message.setSubject(full.resource()).setLimit(full.limit());
@@ -86,6 +90,14 @@ public final class GroupMessages {
                         .orElse(CallerFailure.Code.INTERNAL);
         if (code == CallerFailure.Code.PLACE_GONE) {
             return placeGone(message);
+        }
+        if (code == CallerFailure.Code.OTHER_CLUSTER) {
+            return ClusterIdentity.find(message.getSubject())
+                    .map(own -> CallerFailure.otherCluster(message.getMessage(), own))
+                    .orElseGet(
+                            () ->
+                                    CallerFailure.refused(
+                                            CallerFailure.Code.UNAVAILABLE, message.getMessage()));
         }
         return new CallerFailure(
                 code, message.getMessage(), errorOf(code, message), message.getOutcomeUnknown());

@@ -8,6 +8,9 @@ public final class Headers {
 
     public static final String AUTHORIZATION = "authorization";
 
+    /** The header with the cluster that a call is meant for. */
+    public static final String CLUSTER = "quorate-cluster";
+
     /** The trailer with the {@code ErrorDetail} of a failed call. */
     public static final String ERROR = "quorate-error-bin";
 

@@ -138,6 +138,22 @@ public record NodeReplies(
         return clusters;
     }
 
+    /** Whether two nodes have the same cluster's name, but different histories. */
+    boolean hasNamesakes() {
+        return clusters().values().stream()
+                .anyMatch(
+                        nodes ->
+                                nodes.values().stream()
+                                        .anyMatch(
+                                                one ->
+                                                        nodes.values().stream()
+                                                                .anyMatch(
+                                                                        other ->
+                                                                                areOfTwoHistories(
+                                                                                        one,
+                                                                                        other))));
+    }
+
     /**
      * The node that serves clients at {@code endpoint}, according to the members; 0 if there is
      * none.
@@ -208,7 +224,15 @@ public record NodeReplies(
 
     /** Whether two replies come from one node, which may be reachable at several addresses. */
     private static boolean isSameNode(StatusReply one, StatusReply other) {
-        return one.getMembersCount() > 0 && isNode(one, other.getCluster(), other.getNode());
+        return one.getMembersCount() > 0
+                && isNode(one, other.getCluster(), other.getNode())
+                && !areOfTwoHistories(one, other);
+    }
+
+    private static boolean areOfTwoHistories(StatusReply one, StatusReply other) {
+        return !one.getHistory().isEmpty()
+                && !other.getHistory().isEmpty()
+                && !one.getHistory().equals(other.getHistory());
     }
 
     private static boolean isNode(StatusReply reply, String cluster, int node) {

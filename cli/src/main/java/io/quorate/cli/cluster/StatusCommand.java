@@ -83,7 +83,7 @@ public final class StatusCommand extends JsonCommand {
     /** Requests the status of all nodes and prints it, preceded by {@code prefix}. */
     private int show(String prefix) {
         KvClientConfig config = digest ? endpoints.config() : endpoints.config(TIMEOUT);
-        NodeReplies statuses = NodeReplies.ask(config);
+        NodeReplies statuses = ask(config);
         NodeReplies nodes = digest ? withDigests(statuses) : statuses;
         if (nodes.replies().isEmpty() && !watch) {
             return CommandRunner.failed(
@@ -102,9 +102,19 @@ public final class StatusCommand extends JsonCommand {
         return nodes.serves() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
+    /**
+     * Clusters of different names are shown side by side. Of two with one name, only one can be.
+     */
+    private NodeReplies ask(KvClientConfig config) {
+        NodeReplies all = NodeReplies.ask(endpoints.inAnyCluster(config));
+        return all.hasNamesakes() ? NodeReplies.ask(config) : all;
+    }
+
     private NodeReplies withDigests(NodeReplies nodes) {
         try (NodeDigests digests =
-                new NodeDigests(endpoints.configAfresh(), new NodeProgress(endpoints, err()))) {
+                new NodeDigests(
+                        endpoints.inAnyCluster(endpoints.configAfresh()),
+                        new NodeProgress(endpoints, err()))) {
             return digests.at(0, nodes);
         }
     }

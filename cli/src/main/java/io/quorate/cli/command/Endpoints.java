@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -49,6 +50,9 @@ public final class Endpoints {
 
     /** The config that was created last, with the full timeout. */
     private @Nullable KvClientConfig lastConfig;
+
+    /** The cluster that all clients of the command stay with; null until the first config. */
+    private @Nullable Supplier<String> cluster;
 
     public Endpoints() {
         this(null);
@@ -243,7 +247,7 @@ public final class Endpoints {
             ConfigFiles.printWarnings(Variables.misspelled(System.getenv(), command), err);
             ConfigFiles.printWarnings(UsageException.ifInvalid(credentials::warnings), err);
         }
-        lastConfig =
+        KvClientConfig own =
                 UsageException.ifInvalid(
                         () ->
                                 new KvClientConfig(
@@ -252,7 +256,32 @@ public final class Endpoints {
                                         true,
                                         protocol(),
                                         credentials.security()));
+        lastConfig = own.as(own.security().naming(effective().cluster(own)));
         return lastConfig;
+    }
+
+    private Supplier<String> cluster(KvClientConfig first) {
+        if (cluster == null) {
+            cluster = target().named(first).sharingCluster(this::warn).security().cluster();
+        }
+        return cluster;
+    }
+
+    private void warn(String text) {
+        if (command != null) {
+            Warning.print(command.commandLine().getErr(), text);
+        }
+    }
+
+    /** A copy of a config whose clients each take the cluster that their endpoints belong to. */
+    public KvClientConfig inAnyCluster(KvClientConfig config) {
+        return target().named(
+                        new KvClientConfig(
+                                config.endpoints(),
+                                config.timeout(),
+                                config.followLeader(),
+                                config.protocol(),
+                                config.security().naming(() -> "")));
     }
 
     /** A copy of a config with another timeout. */

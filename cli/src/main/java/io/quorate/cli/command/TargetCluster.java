@@ -2,12 +2,16 @@ package io.quorate.cli.command;
 
 import io.quorate.api.NodeId;
 import io.quorate.cli.local.ClusterFolder;
+import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.client.KvClient;
+import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.protocol.KvProtocol;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster to which a command sends its requests. */
@@ -123,6 +127,13 @@ public final class TargetCluster {
         return !endpointsListed && folder.filter(found -> !found.cluster().isEmpty()).isPresent();
     }
 
+    /** A copy of a config that names the cluster, if the endpoints' folder does. */
+    KvClientConfig named(KvClientConfig config) {
+        return hasExpectedName()
+                ? UsageException.ifInvalid(() -> config.inCluster(folder.orElseThrow().cluster()))
+                : config;
+    }
+
     /**
      * Checks that the nodes belong to the folder that supplied their endpoints, since another
      * cluster may use these ports by now.
@@ -134,7 +145,19 @@ public final class TargetCluster {
             return;
         }
         FolderAccess expected = folder.orElseThrow();
-        String found = client.status(false).join().getCluster();
+        String found;
+        try {
+            found = client.status(false).join().getCluster();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof KvClientException refusal
+                    && refusal.code().equals(KvErrorCode.OTHER_CLUSTER)) {
+                throw new UsageException(
+                        "%s: nothing was done with the endpoints of %s"
+                                .formatted(refusal.getMessage(), expected.path()));
+            }
+            throw e;
+        }
+        // Nodes up to 0.6.0 serve a call whatever cluster it names.
         if (!found.equals(expected.cluster())) {
             throw new UsageException(
                     "at %s runs cluster %s, and not %s of %s: nothing was done"

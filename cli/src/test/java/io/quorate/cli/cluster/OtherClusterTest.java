@@ -43,7 +43,9 @@ class OtherClusterTest {
                 words.addAll(List.of("--dir", folder.toString()));
                 Cli refused = Cli.run(words.toArray(new String[0]));
                 assertThat(refused.exit()).as(command + refused.err()).isEqualTo(ExitCode.USAGE);
-                assertThat(refused.err()).as(command).contains("and not mine of " + folder);
+                assertThat(refused.err())
+                        .as(command)
+                        .contains("and not to cluster mine", folder.toString());
             }
             assertThat(Cli.run("kv", "list", "--endpoints", others.address(1)).out()).isEmpty();
         }

@@ -34,6 +34,7 @@ import io.quorate.runtime.caller.CallerService;
 import io.quorate.runtime.session.CallerCommand;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -120,7 +121,7 @@ final class GroupCalls {
     }
 
     private CompletionStage<MembersReply> members(String user, MembersRequest request) {
-        return service(request.hasGroup(), request.getGroup(), user)
+        return service(request.hasGroup(), request.getGroup(), request.getCluster(), user)
                 .members()
                 .thenApply(GroupCalls::membersReply);
     }
@@ -146,7 +147,7 @@ final class GroupCalls {
                         request.getSequence(),
                         request.getAcknowledged(),
                         request.getOrdered());
-        return service(request.hasGroup(), request.getGroup(), user)
+        return service(request.hasGroup(), request.getGroup(), request.getCluster(), user)
                 .submit(user, command)
                 .thenApply(
                         done ->
@@ -157,19 +158,20 @@ final class GroupCalls {
     }
 
     private CompletionStage<OpenSessionReply> open(String user, OpenSessionRequest request) {
-        return service(request.hasGroup(), request.getGroup(), user)
+        return service(request.hasGroup(), request.getGroup(), request.getCluster(), user)
                 .openSession(user, request.getTimeoutMillis())
                 .thenApply(session -> OpenSessionReply.newBuilder().setSession(session).build());
     }
 
     private CompletionStage<CloseSessionReply> close(String user, CloseSessionRequest request) {
-        return service(request.hasGroup(), request.getGroup(), user)
+        return service(request.hasGroup(), request.getGroup(), request.getCluster(), user)
                 .closeSession(user, request.getSession())
                 .thenApply(closed -> CloseSessionReply.getDefaultInstance());
     }
 
     private CompletionStage<QueryReply> query(String user, QueryRequest request) {
-        CallerService service = service(request.hasGroup(), request.getGroup(), user);
+        CallerService service =
+                service(request.hasGroup(), request.getGroup(), request.getCluster(), user);
         String name = request.getName();
         Bytes argument = GroupMessages.bytesOf(request.getArgument());
         CompletionStage<Positioned<EncodedResult>> read =
@@ -194,7 +196,7 @@ final class GroupCalls {
     Following following(String user, ByteString bytes) {
         FeedRequest request = parse(FEED_REQUESTS, bytes);
         return new Following(
-                service(request.hasGroup(), request.getGroup(), user),
+                service(request.hasGroup(), request.getGroup(), request.getCluster(), user),
                 checked(() -> FeedPlace.parse(request.getAfter())));
     }
 
@@ -223,8 +225,14 @@ final class GroupCalls {
                                         + ", which is half of the client port's buffered_bytes_max"));
     }
 
-    private CallerService service(boolean hasGroup, int group, String user) {
-        return services.of(hasGroup ? OptionalInt.of(group) : OptionalInt.empty(), user);
+    private CallerService service(boolean hasGroup, int group, String cluster, String user) {
+        CallerService service =
+                services.of(hasGroup ? OptionalInt.of(group) : OptionalInt.empty(), user);
+        Optional<CallerFailure> refusal = service.refusalOf(cluster);
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+        return service;
     }
 
     private static <Q> Q parse(Parser<Q> parser, ByteString request) {

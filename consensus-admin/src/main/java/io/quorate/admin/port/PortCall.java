@@ -13,6 +13,7 @@ import io.quorate.admin.wire.Headers;
 import io.quorate.admin.wire.Recipient;
 import io.quorate.kv.v1.ErrorDetail;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -42,6 +43,11 @@ record PortCall(Caller caller, Metadata headers) {
 
     private static Metadata.Key<String> key(String name) {
         return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
+    }
+
+    /** The cluster that the call is meant for; empty for any. */
+    String cluster() {
+        return Objects.requireNonNullElse(headers.get(key(Headers.CLUSTER)), "");
     }
 
     Recipient recipient() {

@@ -215,7 +215,8 @@ final class PortMethods extends HandlerRegistry {
                         method,
                         (call, headers) -> {
                             PortCall begun = PortCall.of(call, headers);
-                            Optional<CallFailure> refusal = refusal(begun, name);
+                            Optional<CallFailure> refusal =
+                                    refusal(begun, name).or(() -> otherCluster(begun));
                             if (refusal.isPresent()) {
                                 return refuse(call, refusal.get());
                             }
@@ -229,6 +230,17 @@ final class PortMethods extends HandlerRegistry {
         return method.startsWith(ADMIN)
                 ? adminRefusal(call, name)
                 : logged(call, name, guard.refusal(call.caller(), Role.MONITOR, name));
+    }
+
+    /** A node that is starting cannot tell its cluster, and serves no call that names one. */
+    private Optional<CallFailure> otherCluster(PortCall call) {
+        try {
+            return call.cluster().isEmpty()
+                    ? Optional.empty()
+                    : service.get().otherCluster(call.recipient(), call.cluster());
+        } catch (CallFailure failure) {
+            return Optional.of(failure);
+        }
     }
 
     private Optional<CallFailure> adminRefusal(PortCall call, String name) {

@@ -200,7 +200,7 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
             case UNAVAILABLE, TIMEOUT -> Status.UNAVAILABLE;
             case OVERLOADED, TOO_MANY_KEYS -> Status.RESOURCE_EXHAUSTED;
             case OUT_OF_ORDER -> Status.ABORTED;
-            case VERSION_LACKING, SESSION_EXPIRED -> Status.FAILED_PRECONDITION;
+            case VERSION_LACKING, SESSION_EXPIRED, OTHER_CLUSTER -> Status.FAILED_PRECONDITION;
             case INVALID, TOO_LARGE, KEY_REUSED -> Status.INVALID_ARGUMENT;
             case UNAUTHENTICATED -> Status.UNAUTHENTICATED;
             case PERMISSION_DENIED -> Status.PERMISSION_DENIED;

@@ -122,6 +122,17 @@ public final class ApplicationService implements AutoCloseable {
         return transfers.begin(backups, sink, new BackupSender(taker, request));
     }
 
+    /** The refusal of a call that is meant for another cluster, or asks which one this is. */
+    public Optional<CallFailure> otherCluster(Recipient to, String expected) {
+        Optional<GroupStatus> named =
+                to.group().isPresent() ? statuses.of(to.group().getAsInt()) : Optional.empty();
+        return named.or(() -> statuses.openGroups().stream().findFirst().flatMap(statuses::of))
+                .flatMap(
+                        status ->
+                                Group.of(status.replica()).clusterCheck().refusal(expected, false))
+                .map(CallFailure::otherCluster);
+    }
+
     /** The answers of this node's replica. */
     public AdminAnswers answers(Recipient to) {
         return answers(ownGroup(to));

@@ -4,6 +4,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.support.FutureFailure;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Why one attempt of a remote caller has failed. Internal.
@@ -35,17 +36,19 @@ public final class CallerFailure extends RuntimeException {
         KEY_REUSED,
         /** As final as {@link #KEY_REUSED}. */
         TOO_MANY_KEYS,
-        PLACE_GONE
+        PLACE_GONE,
+        OTHER_CLUSTER
     }
 
     private final Code code;
     private final transient ConsensusError error;
     private final boolean isOutcomeUnknown;
     private final transient FeedPlace oldestPlace;
+    private final transient @Nullable ClusterIdentity cluster;
 
     public CallerFailure(
             Code code, String message, ConsensusError error, boolean isOutcomeUnknown) {
-        this(code, message, error, isOutcomeUnknown, FeedPlace.START);
+        this(code, message, error, isOutcomeUnknown, FeedPlace.START, null);
     }
 
     private CallerFailure(
@@ -53,9 +56,11 @@ public final class CallerFailure extends RuntimeException {
             String message,
             ConsensusError error,
             boolean isOutcomeUnknown,
-            FeedPlace oldestPlace) {
+            FeedPlace oldestPlace,
+            @Nullable ClusterIdentity cluster) {
         super(message, null, false, false);
         this.oldestPlace = oldestPlace;
+        this.cluster = cluster;
         this.code = code;
         this.error = error;
         this.isOutcomeUnknown = isOutcomeUnknown;
@@ -69,7 +74,18 @@ public final class CallerFailure extends RuntimeException {
     /** A feed at a replica that holds only the events after {@code oldest}. */
     public static CallerFailure placeGone(String message, FeedPlace oldest) {
         return new CallerFailure(
-                Code.PLACE_GONE, message, new ConsensusError.Invalid(message), false, oldest);
+                Code.PLACE_GONE, message, new ConsensusError.Invalid(message), false, oldest, null);
+    }
+
+    /** An attempt that was meant for another cluster than the replica's {@code own}. */
+    public static CallerFailure otherCluster(String message, ClusterIdentity own) {
+        return new CallerFailure(
+                Code.OTHER_CLUSTER,
+                message,
+                new ConsensusError.Invalid(message),
+                false,
+                FeedPlace.START,
+                own);
     }
 
     /** An attempt that may have taken effect, or still may. */
@@ -132,6 +148,11 @@ public final class CallerFailure extends RuntimeException {
     /** For {@link Code#PLACE_GONE}, the oldest place at which the replica could resume. */
     public FeedPlace oldestPlace() {
         return oldestPlace;
+    }
+
+    /** For {@link Code#OTHER_CLUSTER}, the replica's cluster; otherwise null. */
+    public @Nullable ClusterIdentity cluster() {
+        return cluster;
     }
 
     /** The closest error of {@code submit}. */

@@ -155,8 +155,10 @@ final class CommandQueue {
         calls.retry(
                         (node, nanos) ->
                                 calls.limit(
-                                                node.connection.call(
-                                                        PortMethod.OPEN_SESSION, request.build()),
+                                                calls.send(
+                                                        node,
+                                                        PortMethod.OPEN_SESSION,
+                                                        request.build()),
                                                 node,
                                                 nanos)
                                         .whenComplete(this::noteOpeningProblem))

@@ -45,7 +45,10 @@ public final class FeedReader {
     private final Consumer<FeedReader> onEnd;
     private final Resumption resumption;
 
-    /** The endpoints that have said that the place is gone, since the last reply. */
+    /**
+     * The endpoints that have said that the place is gone, or turned the client away, since the
+     * last reply.
+     */
     private final Set<String> lacking = new HashSet<>();
 
     /** The oldest place of the replicas that lack the next entry; null if none has said so. */
@@ -87,12 +90,13 @@ public final class FeedReader {
         if (hasEnded) {
             return;
         }
+        String expected = calls.cluster().get();
         Connection.FeedStream opened =
                 calls.routes()
                         .node(resumption.endpoint())
                         .connection
                         .follow(
-                                request.build(),
+                                request.setCluster(expected).build(),
                                 new Connection.FeedListener() {
                                     @Override
                                     public void onReply(FeedReply reply) {
@@ -101,7 +105,7 @@ public final class FeedReader {
 
                                     @Override
                                     public void onFailure(RuntimeException failure) {
-                                        failOver(PortCalls.failureOf(failure));
+                                        FeedReader.this.onFailure(expected, failure);
                                     }
                                 });
         stream = opened;
@@ -111,7 +115,19 @@ public final class FeedReader {
         watchSilence();
     }
 
+    private void onFailure(String expected, RuntimeException failure) {
+        closeStream();
+        calls.cluster()
+                .onFailure(
+                        resumption.endpoint(),
+                        expected,
+                        failure,
+                        this::open,
+                        last -> failOver(PortCalls.failureOf(last)));
+    }
+
     private void onReply(List<FeedEntry> entries) {
+        calls.cluster().onReply(resumption.endpoint());
         resumption.onReply(!entries.isEmpty());
         requested--;
         gone = null;
@@ -136,12 +152,18 @@ public final class FeedReader {
         }
     }
 
-    private void failOver(Failure failure) {
+    private void failOver(Failure last) {
+        if (hasEnded) {
+            return;
+        }
         closeStream();
+        Failure failure = resumption.judge(last);
         if (failure.cause() instanceof CallerFailure answer
                 && answer.code() == CallerFailure.Code.PLACE_GONE) {
             FeedPlace oldest = answer.oldestPlace();
             gone = gone == null || gone.isAfter(oldest) ? oldest : gone;
+            lacking.add(resumption.endpoint());
+        } else if (failure.isTurnedAway() && failure.isRetryable()) {
             lacking.add(resumption.endpoint());
         } else if (!failure.isRetryable()) {
             end(calls.exceptionOf(failure));

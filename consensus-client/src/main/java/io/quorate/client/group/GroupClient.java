@@ -3,6 +3,7 @@ package io.quorate.client.group;
 import com.google.protobuf.ByteString;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.FeedPlace;
+import io.quorate.calls.ClusterChoice;
 import io.quorate.calls.Nodes;
 import io.quorate.calls.Routes;
 import io.quorate.group.v1.FeedRequest;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The client of one group, in bytes. */
@@ -39,19 +41,25 @@ public final class GroupClient {
             Nodes<PortNode> nodes,
             OptionalInt group,
             List<String> seeds,
+            String cluster,
+            Supplier<String> nameOfOthers,
             Duration timeout,
             Runnable onMembersChanged) {
         this.host = host;
         this.group = group;
-        this.atLeader =
-                new PortCalls(
-                        host,
-                        new Routes<>(nodes, seeds, true, host::mayCall, host::nanoTime),
-                        timeout);
+        Routes<PortNode> routes = new Routes<>(nodes, seeds, true, host::mayCall, host::nanoTime);
+        ClusterChoice choice =
+                new ClusterChoice(
+                        cluster,
+                        new PortProbes(host, routes, group, timeout, nameOfOthers),
+                        host::nanoTime,
+                        warning -> host.runCallback(() -> ClusterChoice.log(warning)));
+        this.atLeader = new PortCalls(host, routes, choice, timeout);
         this.nearby =
                 new PortCalls(
                         host,
                         new Routes<>(nodes, seeds, true, host::mayCall, host::nanoTime),
+                        choice,
                         timeout);
         this.discovery = new Discovery(host, group, atLeader, onMembersChanged, this::tidy);
         this.commands = new CommandQueue(host, group, atLeader, discovery::hurry);
@@ -63,6 +71,11 @@ public final class GroupClient {
 
     private void tidy() {
         commands.tidy();
+    }
+
+    /** The name of the group's cluster; empty until it is found. */
+    String clusterName() {
+        return atLeader.cluster().name();
     }
 
     Collection<String> memberEndpoints() {

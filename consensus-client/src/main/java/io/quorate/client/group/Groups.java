@@ -18,14 +18,20 @@ public final class Groups {
 
     private final ClientHost host;
     private final List<String> seeds;
+    private final String cluster;
     private final Duration timeout;
     private final Nodes<PortNode> nodes;
     private final Map<OptionalInt, GroupClient> groups = new LinkedHashMap<>();
     private volatile List<String> endpoints;
     private boolean isClosed;
 
-    /** Any thread may call this. */
-    public Groups(ClientHost host, List<String> seeds, Duration timeout) {
+    /**
+     * Any thread may call this.
+     *
+     * @param cluster the name that the cluster must have; empty for any
+     */
+    public Groups(ClientHost host, List<String> seeds, String cluster, Duration timeout) {
+        this.cluster = cluster;
         this.host = host;
         this.seeds = seeds;
         this.endpoints = seeds;
@@ -41,7 +47,16 @@ public final class Groups {
     public GroupClient get(OptionalInt group) {
         GroupClient client = groups.get(group);
         if (client == null) {
-            client = new GroupClient(host, nodes, group, seeds, timeout, this::onEndpointsChanged);
+            client =
+                    new GroupClient(
+                            host,
+                            nodes,
+                            group,
+                            seeds,
+                            cluster,
+                            this::clusterName,
+                            timeout,
+                            this::onEndpointsChanged);
             groups.put(group, client);
             if (isClosed) {
                 client.close();
@@ -50,6 +65,15 @@ public final class Groups {
             client.start();
         }
         return client;
+    }
+
+    /** Each group finds its history, since the nodes of two groups need never have met. */
+    private String clusterName() {
+        return groups.values().stream()
+                .map(GroupClient::clusterName)
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     /** Those of all groups. Any thread may call this. */

@@ -31,6 +31,6 @@ public final class NoAnswer extends RuntimeException {
     }
 
     Failure toFailure() {
-        return new Failure(kind, String.valueOf(getMessage()), wasSent, true, "", this);
+        return new Failure(kind, String.valueOf(getMessage()), wasSent, true, "", null, this);
     }
 }

@@ -135,7 +135,7 @@ final class Pipeline {
 
     private CompletableFuture<SubmitReply> send(Command command, PortNode node) {
         CompletableFuture<SubmitReply> attempt =
-                node.connection.call(PortMethod.SUBMIT, session.requestOf(command));
+                calls.send(node, PortMethod.SUBMIT, session.requestOf(command));
         command.onSent(attempt);
         return attempt;
     }
@@ -168,6 +168,7 @@ final class Pipeline {
         }
         // A retry can still learn the outcome that an overload would leave unknown.
         if (failure.isRetryable()
+                || failure.isTurnedAway()
                 || (is(failure, CallerFailure.Code.OVERLOADED) && command.mayHaveRun())) {
             lastProblem =
                     is(failure, CallerFailure.Code.OUT_OF_ORDER) ? lastProblem : failure.message();
@@ -195,10 +196,19 @@ final class Pipeline {
                                 if (failure == null) {
                                     sendAgain();
                                     onFailOver.run();
+                                } else {
+                                    failIfRefused(PortCalls.unwrap(failure));
                                 }
                                 onChange.run();
                             }
                         });
+    }
+
+    /** A search ends with an invalid call only if the group refuses the client's credentials. */
+    private void failIfRefused(ConsensusException failure) {
+        if (failure.error() instanceof ConsensusError.Invalid) {
+            session.unfinished().forEach(command -> session.fail(command, failure));
+        }
     }
 
     /**
@@ -217,7 +227,7 @@ final class Pipeline {
                         (reply, thrown) -> {
                             Failure failure = onOutcome(first, reply, thrown);
                             if (failure != null) {
-                                throw failure.isRetryable()
+                                throw failure.isRetryable() || failure.isTurnedAway()
                                         ? FutureFailure.unchecked(failure.cause())
                                         : CallerFailure.refused(
                                                 CallerFailure.Code.UNAVAILABLE, failure.message());

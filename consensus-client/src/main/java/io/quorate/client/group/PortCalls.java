@@ -6,6 +6,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.session.CallerFailure;
 import io.quorate.api.support.FutureFailure;
 import io.quorate.calls.Client;
+import io.quorate.calls.ClusterChoice;
 import io.quorate.calls.Failure;
 import io.quorate.calls.OnUnknownOutcome;
 import io.quorate.calls.Request;
@@ -33,6 +34,7 @@ final class PortCalls implements Client<PortNode> {
 
     private final ClientHost host;
     private final Routes<PortNode> routes;
+    private final ClusterChoice cluster;
     private final Duration timeout;
     private final Retries retries;
 
@@ -40,7 +42,8 @@ final class PortCalls implements Client<PortNode> {
 
     private boolean isClosed;
 
-    PortCalls(ClientHost host, Routes<PortNode> routes, Duration timeout) {
+    PortCalls(ClientHost host, Routes<PortNode> routes, ClusterChoice cluster, Duration timeout) {
+        this.cluster = cluster;
         this.host = host;
         this.routes = routes;
         this.timeout = timeout;
@@ -50,7 +53,23 @@ final class PortCalls implements Client<PortNode> {
     /** Retries a call for the timeout. It fails with a {@link ConsensusException}. */
     <Q extends Message, A extends Message> CompletableFuture<A> call(
             PortMethod<Q, A> method, Q request) {
-        return retry((node, nanos) -> limit(node.connection.call(method, request), node, nanos));
+        return retry((node, nanos) -> limit(send(node, method, request), node, nanos));
+    }
+
+    /** Makes one attempt without a timeout, which only the client's cluster serves. */
+    <Q extends Message, A extends Message> CompletableFuture<A> send(
+            PortNode node, PortMethod<Q, A> method, Q request) {
+        return cluster.call(
+                node.endpoint,
+                true,
+                timeout.toNanos(),
+                nanos ->
+                        node.connection.call(
+                                method, method.inCluster().apply(request, cluster.get())));
+    }
+
+    ClusterChoice cluster() {
+        return cluster;
     }
 
     /** As {@link #call}, for any kind of attempt. */
@@ -67,7 +86,7 @@ final class PortCalls implements Client<PortNode> {
     <Q extends Message, A extends Message> CompletableFuture<A> callOnce(
             String endpoint, PortMethod<Q, A> method, Q request) {
         PortNode node = routes.node(endpoint);
-        return limit(node.connection.call(method, request), node, attemptTimeoutNanos());
+        return limit(send(node, method, request), node, attemptTimeoutNanos());
     }
 
     /** Fails the attempt itself once the timeout has passed. */
@@ -100,17 +119,21 @@ final class PortCalls implements Client<PortNode> {
         CallerFailure answer = CallerFailure.of(thrown);
         boolean isRetryable =
                 switch (answer.code()) {
-                    case UNAVAILABLE, TIMEOUT, OUT_OF_ORDER -> true;
+                    case UNAVAILABLE, TIMEOUT, OUT_OF_ORDER, OTHER_CLUSTER -> true;
                     default -> false;
                 };
         return new Failure(
-                answer.code() == CallerFailure.Code.TIMEOUT
-                        ? Failure.Kind.TIMED_OUT
-                        : Failure.Kind.REFUSED,
+                switch (answer.code()) {
+                    case TIMEOUT -> Failure.Kind.TIMED_OUT;
+                    case OTHER_CLUSTER -> Failure.Kind.OTHER_CLUSTER;
+                    case UNAUTHENTICATED -> Failure.Kind.UNKNOWN_CALLER;
+                    default -> Failure.Kind.REFUSED;
+                },
                 String.valueOf(answer.getMessage()),
                 answer.isOutcomeUnknown(),
                 isRetryable,
                 "",
+                answer.cluster(),
                 answer);
     }
 

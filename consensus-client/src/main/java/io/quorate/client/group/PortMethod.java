@@ -12,29 +12,42 @@ import io.quorate.group.v1.QueryReply;
 import io.quorate.group.v1.QueryRequest;
 import io.quorate.group.v1.SubmitReply;
 import io.quorate.group.v1.SubmitRequest;
+import java.util.function.BiFunction;
 
 /**
  * A method of the client port that has one reply.
  *
  * @param reply any instance of its reply
+ * @param inCluster returns a request that names a cluster
  * @param <Q> its request
  * @param <A> its reply
  */
-// The compiler checks the type of each call's request with it.
-@SuppressWarnings("UnusedTypeParameter")
-public record PortMethod<Q extends Message, A extends Message>(ByteString name, A reply) {
+public record PortMethod<Q extends Message, A extends Message>(
+        ByteString name, A reply, BiFunction<Q, String, Q> inCluster) {
 
     static final PortMethod<MembersRequest, MembersReply> MEMBERS =
-            new PortMethod<>(ByteString.copyFromUtf8("Members"), MembersReply.getDefaultInstance());
+            new PortMethod<>(
+                    ByteString.copyFromUtf8("Members"),
+                    MembersReply.getDefaultInstance(),
+                    (request, cluster) -> request.toBuilder().setCluster(cluster).build());
     static final PortMethod<QueryRequest, QueryReply> QUERY =
-            new PortMethod<>(ByteString.copyFromUtf8("Query"), QueryReply.getDefaultInstance());
+            new PortMethod<>(
+                    ByteString.copyFromUtf8("Query"),
+                    QueryReply.getDefaultInstance(),
+                    (request, cluster) -> request.toBuilder().setCluster(cluster).build());
     static final PortMethod<SubmitRequest, SubmitReply> SUBMIT =
-            new PortMethod<>(ByteString.copyFromUtf8("Submit"), SubmitReply.getDefaultInstance());
+            new PortMethod<>(
+                    ByteString.copyFromUtf8("Submit"),
+                    SubmitReply.getDefaultInstance(),
+                    (request, cluster) -> request.toBuilder().setCluster(cluster).build());
     static final PortMethod<OpenSessionRequest, OpenSessionReply> OPEN_SESSION =
             new PortMethod<>(
-                    ByteString.copyFromUtf8("OpenSession"), OpenSessionReply.getDefaultInstance());
+                    ByteString.copyFromUtf8("OpenSession"),
+                    OpenSessionReply.getDefaultInstance(),
+                    (request, cluster) -> request.toBuilder().setCluster(cluster).build());
     static final PortMethod<CloseSessionRequest, CloseSessionReply> CLOSE_SESSION =
             new PortMethod<>(
                     ByteString.copyFromUtf8("CloseSession"),
-                    CloseSessionReply.getDefaultInstance());
+                    CloseSessionReply.getDefaultInstance(),
+                    (request, cluster) -> request.toBuilder().setCluster(cluster).build());
 }

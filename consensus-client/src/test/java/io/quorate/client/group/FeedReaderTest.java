@@ -8,6 +8,7 @@ import io.quorate.api.FeedPlace;
 import io.quorate.api.PlaceGoneException;
 import io.quorate.api.Position;
 import io.quorate.api.session.CallerFailure;
+import io.quorate.calls.ClusterChoice;
 import io.quorate.calls.Nodes;
 import io.quorate.calls.Routes;
 import io.quorate.group.v1.FeedEntry;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -94,7 +96,20 @@ class FeedReaderTest {
         FeedReader reader =
                 new FeedReader(
                         host,
-                        new PortCalls(host, routes, TIMEOUT),
+                        new PortCalls(
+                                host,
+                                routes,
+                                new ClusterChoice(
+                                        "",
+                                        new PortProbes(
+                                                host,
+                                                routes,
+                                                OptionalInt.empty(),
+                                                TIMEOUT,
+                                                () -> ""),
+                                        host::nanoTime,
+                                        warning -> {}),
+                                TIMEOUT),
                         FeedRequest.newBuilder().setAfter(START),
                         sink,
                         ended -> {});

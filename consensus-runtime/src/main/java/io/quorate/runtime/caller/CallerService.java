@@ -20,6 +20,7 @@ import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.api.VersionedStateMachine;
 import io.quorate.api.session.CallerFailure;
+import io.quorate.api.session.ClusterCheck;
 import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.session.CallerCommand;
@@ -57,6 +58,7 @@ public final class CallerService {
     private final StateReads reads;
     private final Decoding decoding;
     private final LongSupplier random;
+    private final ClusterCheck cluster;
 
     /**
      * @param random returns numbers that callers cannot guess
@@ -67,7 +69,9 @@ public final class CallerService {
             ReplicaSessions sessions,
             StateReads reads,
             Decoding decoding,
-            LongSupplier random) {
+            LongSupplier random,
+            ClusterCheck cluster) {
+        this.cluster = cluster;
         this.self = context.self();
         this.engine = engine;
         this.sessions = sessions;
@@ -86,12 +90,19 @@ public final class CallerService {
                 group.sessions().orElseThrow(),
                 new StateReads.OfReplica(replica),
                 decoding,
-                random);
+                random,
+                group.clusterCheck());
     }
 
     /** Makes the address of this replica's client port known. The supplier must not block. */
     public void advertise(Supplier<String> address) {
         sessions.clientAddresses().advertise(address);
+    }
+
+    /** Why a call that names this cluster must not be served here; empty if it may. */
+    public Optional<CallerFailure> refusalOf(String expected) {
+        return cluster.refusal(expected, true)
+                .map(own -> CallerFailure.otherCluster(ClusterCheck.message(own), own));
     }
 
     public EngineStatus status() {

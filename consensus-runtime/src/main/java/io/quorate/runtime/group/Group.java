@@ -19,6 +19,7 @@ import io.quorate.api.Settings;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.StateMachine;
+import io.quorate.api.session.ClusterCheck;
 import io.quorate.api.support.OpenParts;
 import io.quorate.api.support.SpoolFolder;
 import io.quorate.api.support.ThreadSet;
@@ -92,6 +93,7 @@ public final class Group implements AutoCloseable {
     private final Optional<BackupTaker> backups;
     private final Optional<ScheduledBackup> scheduled;
     private final Supplier<Optional<String>> history;
+    private final ClusterCheck clusterCheck;
     private final List<Supplier<List<Concern>>> concerns = new CopyOnWriteArrayList<>();
 
     /** Null unless an application uses the group. */
@@ -148,6 +150,12 @@ public final class Group implements AutoCloseable {
         this.leader = new LeaderOperations(engine, generations, polls, plan.addressProblem);
         this.operations = new ForwardedOperations(engine, leader, calls, polls);
         this.backups = newBackupTaker();
+        this.clusterCheck =
+                new ClusterCheck(
+                        context.cluster(),
+                        plan.clusterIds,
+                        () -> digests.map(Digests::position).orElse(0L),
+                        plan.wallMillis);
         this.admin = new Administration(this, polls, backupThreads);
         this.joinPoints = newJoinPoints(plan).map(parts::add);
         SnapshotConcern snapshots = new SnapshotConcern();
@@ -374,6 +382,11 @@ public final class Group implements AutoCloseable {
     /** Empty without sessions: the server compares digests of its own. */
     public Optional<Digests> digests() {
         return digests;
+    }
+
+    /** Refuses the calls that an application's ports get for another cluster. */
+    public ClusterCheck clusterCheck() {
+        return clusterCheck;
     }
 
     public PeerCalls calls() {

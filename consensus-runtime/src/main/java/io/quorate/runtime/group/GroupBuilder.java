@@ -38,6 +38,7 @@ public final class GroupBuilder {
     Optional<CallbackPool> callbackPool = Optional.empty();
     Supplier<Optional<String>> history = Optional::empty;
     Supplier<List<String>> historyIds = () -> history.get().stream().toList();
+    Supplier<List<String>> clusterIds = () -> historyIds.get();
     Duration digestInterval = DigestInterval.MIN;
     LongSupplier wallMillis = System::currentTimeMillis;
     Function<String, Optional<String>> addressProblem = address -> Optional.empty();
@@ -130,6 +131,12 @@ public final class GroupBuilder {
      */
     public GroupBuilder historyIds(Supplier<List<String>> ids) {
         historyIds = ids;
+        return this;
+    }
+
+    /** Sets the IDs by which clients know the cluster, if it has more groups than this one. */
+    public GroupBuilder clusterIds(Supplier<List<String>> ids) {
+        clusterIds = ids;
         return this;
     }
 

@@ -28,6 +28,7 @@ public class QuorateClientAutoConfiguration {
         RemoteClientBuilder builder =
                 PropertyChecks.parsed(
                         "client.endpoints", () -> RemoteClient.builder(given.endpoints()));
+        set("cluster", given.cluster(), builder::cluster);
         set("timeout", given.timeout(), builder::timeout);
         setTls(given, builder);
         if (given.token() != null && given.tokenFile() != null) {

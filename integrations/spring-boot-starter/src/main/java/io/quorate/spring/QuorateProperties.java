@@ -44,6 +44,7 @@ record QuorateProperties(
 
     record Client(
             @DefaultValue List<String> endpoints,
+            @Nullable String cluster,
             @Nullable Duration timeout,
             boolean tls,
             @Nullable String tlsTrust,

@@ -46,6 +46,9 @@ enum CallKind {
                 String message = ": the server at this address takes no calls of operators";
                 return KvFailure.answer(KvErrorCode.UNIMPLEMENTED, endpoint + message, false);
             }
+            if (detail.getCode().equals(KvErrorCode.OTHER_CLUSTER)) {
+                return failure;
+            }
             String hint =
                     detail.getLeaderClientAddress().isEmpty()
                             ? ""

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.quorate.api.HostPort;
 import io.quorate.api.support.HostLookups;
 import io.quorate.calls.Client;
+import io.quorate.calls.ClusterChoice;
 import io.quorate.calls.Nodes;
 import io.quorate.calls.OnUnknownOutcome;
 import io.quorate.calls.Retries;
@@ -43,6 +44,7 @@ final class Calls implements Client<NodeConnection>, AutoCloseable {
     private final KvClientConfig config;
     private final Supplier<Duration> timeLeft;
     private final Optional<HostLookups> lookups;
+    private final ClusterChoice cluster;
     private final Nodes<NodeConnection> nodes;
     private final Routes<NodeConnection> routes;
 
@@ -95,13 +97,31 @@ final class Calls implements Client<NodeConnection>, AutoCloseable {
         this.config = config;
         this.timeLeft = timeLeft;
         this.lookups = lookups;
-        KvSecurity security = config.security();
+        Supplier<String> given = config.security().cluster();
+        ClusterChoice choice =
+                given instanceof ClusterChoice shared
+                        ? shared
+                        : new ClusterChoice(
+                                given.get(),
+                                new NodeProbes(config, connector),
+                                Calls::nanoTime,
+                                ClusterChoice::log);
+        this.cluster = choice;
+        KvSecurity security = config.security().naming(choice);
         this.nodes =
                 new Nodes<>(
                         endpoint ->
                                 new NodeConnection(
-                                        connector.apply(endpoint, security.forwarding()),
-                                        () -> connector.apply(endpoint, security)));
+                                        new ClusterConnection(
+                                                choice,
+                                                endpoint,
+                                                connector.apply(endpoint, security.forwarding())),
+                                        () ->
+                                                new ClusterConnection(
+                                                        choice,
+                                                        endpoint,
+                                                        connector.apply(endpoint, security)),
+                                        () -> choice.isPassedOver(endpoint)));
         this.routes =
                 new Routes<>(
                         nodes,
@@ -172,6 +192,10 @@ final class Calls implements Client<NodeConnection>, AutoCloseable {
     @Override
     public Routes<NodeConnection> routes() {
         return routes;
+    }
+
+    ClusterChoice cluster() {
+        return cluster;
     }
 
     Backoff backoff(RetryPolicy.Operation operation) {

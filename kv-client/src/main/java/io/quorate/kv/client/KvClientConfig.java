@@ -1,6 +1,7 @@
 package io.quorate.kv.client;
 
 import io.quorate.api.support.TypedText;
+import io.quorate.calls.ClusterChoice;
 import io.quorate.calls.Endpoints;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
@@ -9,6 +10,7 @@ import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.NamespacePrefix;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The endpoints of a cluster, and how to call them.
@@ -121,8 +123,39 @@ public record KvClientConfig(
         return as(security.inNamespace(name));
     }
 
-    /** Returns a copy with other security settings. It keeps the namespace unless they name one. */
-    public KvClientConfig as(KvSecurity other) {
+    /**
+     * Returns a copy that calls only a cluster with this name, the {@code cluster.name} of its
+     * config. By default, a client chooses the cluster that most of its endpoints belong to. Either
+     * way, it stays with the cluster that it has found.
+     *
+     * @throws IllegalArgumentException if no cluster can have this name
+     */
+    public KvClientConfig inCluster(String name) {
+        return as(security.inCluster(name));
+    }
+
+    /**
+     * Returns a copy whose clients, and those of its copies, all stay with the same cluster.
+     * Internal.
+     *
+     * @param warnings told once about each endpoint that is passed over
+     * @hidden
+     */
+    public KvClientConfig sharingCluster(Consumer<String> warnings) {
+        NodeProbes probes = new NodeProbes(this, KvProtocol.named(protocol)::connectionTo);
+        return as(
+                security.naming(
+                        new ClusterChoice(
+                                security.cluster().get(), probes, Calls::nanoTime, warnings)));
+    }
+
+    /**
+     * Returns a copy with other security settings. It keeps the namespace and the cluster unless
+     * they name one.
+     */
+    public KvClientConfig as(KvSecurity given) {
+        KvSecurity other =
+                given.cluster().get().isEmpty() ? given.naming(security.cluster()) : given;
         return new KvClientConfig(
                 endpoints,
                 timeout,

@@ -1,6 +1,7 @@
 package io.quorate.kv.client;
 
 import com.google.protobuf.Message;
+import io.quorate.api.session.ClusterIdentity;
 import io.quorate.calls.Failure;
 import io.quorate.calls.Request;
 import io.quorate.calls.Retries;
@@ -10,6 +11,7 @@ import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.v1.ErrorDetail;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -38,13 +40,27 @@ record KvRequest<Q extends Message, A extends Message>(
     @Override
     public Failure failureOf(Throwable thrown) {
         KvFailure failure = KvFailure.of(thrown);
+        Optional<ClusterIdentity> found = ClusterIdentity.find(failure.detail().getCluster());
+        if (found.isPresent()) {
+            return classify(failure, !calls.cluster().rulesOut(found.get()));
+        }
+        Failure known = classify(failure, kind.isRetryable(failure));
+        // A wrong password is not tried at every node.
+        return method == KvMethod.LOGIN && known.isTurnedAway()
+                ? new Failure(
+                        Failure.Kind.REFUSED, known.message(), false, false, "", null, failure)
+                : known;
+    }
+
+    static Failure classify(KvFailure failure, boolean isRetryable) {
         ErrorDetail detail = failure.detail();
         return new Failure(
                 kindOf(failure),
                 detail.getMessage(),
                 detail.getOutcomeUnknown(),
-                kind.isRetryable(failure),
+                isRetryable,
                 detail.getLeaderClientAddress(),
+                ClusterIdentity.find(detail.getCluster()).orElse(null),
                 failure);
     }
 
@@ -58,6 +74,8 @@ record KvRequest<Q extends Message, A extends Message>(
         return switch (code) {
             case KvErrorCode.NOT_LEADER -> Failure.Kind.NOT_LEADER;
             case KvErrorCode.TIMEOUT -> Failure.Kind.TIMED_OUT;
+            case KvErrorCode.OTHER_CLUSTER -> Failure.Kind.OTHER_CLUSTER;
+            case KvErrorCode.UNAUTHENTICATED -> Failure.Kind.UNKNOWN_CALLER;
             default -> Failure.Kind.REFUSED;
         };
     }

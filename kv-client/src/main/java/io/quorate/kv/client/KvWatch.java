@@ -206,7 +206,9 @@ public final class KvWatch implements AutoCloseable {
         stream = null;
         requireOpen();
         KvClientException error = error(failure);
-        if (error.isFinal() || error.code().equals(COMPACTED) || !resumption.failOver()) {
+        boolean isFinal =
+                !resumption.judge(KvRequest.classify(failure, !error.isFinal())).isRetryable();
+        if (isFinal || error.code().equals(COMPACTED) || !resumption.failOver()) {
             throw error;
         }
     }

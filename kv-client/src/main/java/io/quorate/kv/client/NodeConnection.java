@@ -3,6 +3,7 @@ package io.quorate.kv.client;
 import io.quorate.calls.Node;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.Reach;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ final class NodeConnection extends Node {
     private final Reach reach;
 
     private final Supplier<KvConnection> connect;
+    private final BooleanSupplier isPassedOver;
 
     /**
      * The connection for calls that the node may forward to the leader; null until the first such
@@ -31,8 +33,10 @@ final class NodeConnection extends Node {
     /**
      * @param connect creates the connection for calls that may be forwarded
      */
-    NodeConnection(KvConnection connection, Supplier<KvConnection> connect) {
+    NodeConnection(
+            KvConnection connection, Supplier<KvConnection> connect, BooleanSupplier isPassedOver) {
         super(Calls::nanoTime);
+        this.isPassedOver = isPassedOver;
         this.connection = connection;
         this.reach = new Reach(connection);
         this.connect = connect;
@@ -63,7 +67,7 @@ final class NodeConnection extends Node {
 
     @Override
     public boolean isLost() {
-        return reach.isLost();
+        return reach.isLost() || isPassedOver.getAsBoolean();
     }
 
     @Override

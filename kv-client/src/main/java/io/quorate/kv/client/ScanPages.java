@@ -4,6 +4,7 @@ import static io.quorate.kv.client.Requests.freshness;
 
 import io.quorate.api.ReadMode;
 import io.quorate.api.support.FutureFailure;
+import io.quorate.calls.Refusals;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.Backoff;
@@ -40,6 +41,8 @@ final class ScanPages {
     private final ReadMode mode;
     private final long silenceTimeoutNanos;
     private final ArrayDeque<RangeReply> pages = new ArrayDeque<>();
+
+    private final Refusals refusals;
 
     /** The request for the pages that have not arrived yet. */
     private RangeRequest rest;
@@ -83,6 +86,7 @@ final class ScanPages {
      */
     ScanPages(Calls calls, RangeRequest request, ReadMode mode, long silenceTimeoutNanos) {
         this.calls = calls;
+        this.refusals = new Refusals(calls.routes());
         this.rest = request;
         this.mode = mode;
         this.silenceTimeoutNanos = silenceTimeoutNanos;
@@ -169,7 +173,8 @@ final class ScanPages {
                             if (reply != null) {
                                 open(reply.getVersion());
                             } else {
-                                retry(error(problem), since == waitingSince());
+                                KvClientException error = error(problem);
+                                retry(error, isFinal(error), since == waitingSince());
                             }
                         });
     }
@@ -219,6 +224,7 @@ final class ScanPages {
             complete = next.isEmpty();
             hasMore = complete && page.getHasMore();
             receivedPage = true;
+            refusals.clear();
             failedAttempts = 0;
             if (pending != null && (complete || page.getEntriesCount() > 0)) {
                 waiting = pending;
@@ -234,6 +240,8 @@ final class ScanPages {
     }
 
     void onStreamFailed(ScanStream from, KvFailure problem) {
+        KvClientException error = KvClientException.of(problem);
+        boolean isFinal;
         synchronized (this) {
             if (stream != from) {
                 return;
@@ -243,11 +251,14 @@ final class ScanPages {
                 return;
             }
             opening = true;
+            isFinal =
+                    !refusals.judge(from.endpoint(), KvRequest.classify(problem, !isFinal(error)))
+                            .isRetryable();
         }
         if (calls.followsLeader()) {
             calls.routes().avoid(from.endpoint());
         }
-        retry(KvClientException.of(problem), false);
+        retry(error, isFinal, false);
     }
 
     /**
@@ -257,8 +268,8 @@ final class ScanPages {
      *
      * @param timedOut whether the failed call has already used up the user's timeout
      */
-    private void retry(KvClientException error, boolean timedOut) {
-        boolean ends = isFinal(error) || !calls.followsLeader();
+    private void retry(KvClientException error, boolean isFinal, boolean timedOut) {
+        boolean ends = isFinal || !calls.followsLeader();
         Backoff backoff = calls.backoff(RetryPolicy.Operation.SCAN);
         long delayMillis;
         synchronized (this) {

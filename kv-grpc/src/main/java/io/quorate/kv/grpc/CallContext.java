@@ -97,7 +97,8 @@ public final class CallContext implements ServerInterceptor {
                         .map(deadline -> deadline.timeRemaining(TimeUnit.NANOSECONDS))
                         .map(Duration::ofNanos),
                 CallHeaders.history(headers),
-                CallHeaders.namespace(headers));
+                CallHeaders.namespace(headers),
+                CallHeaders.cluster(headers));
     }
 
     private static Optional<String> problem(MethodDescriptor<?, ?> method, Metadata headers) {

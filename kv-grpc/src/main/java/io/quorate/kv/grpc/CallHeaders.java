@@ -1,17 +1,25 @@
 package io.quorate.kv.grpc;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.quorate.admin.wire.Headers;
 import io.quorate.admin.wire.Recipient;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvToken;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The headers of each call: a bearer token in {@code authorization}, and {@code quorate-forwarded}
  * if the node must not forward the call, because the sender is itself a forwarding node or follows
  * redirects to the leader. A node also names its history, in {@code quorate-history}, and a client
- * may name a namespace, in {@code quorate-namespace}.
+ * may name a namespace, in {@code quorate-namespace}, and its cluster, in {@code quorate-cluster}.
  */
 final class CallHeaders {
 
@@ -19,6 +27,7 @@ final class CallHeaders {
     private static final Metadata.Key<String> FORWARDED = key("quorate-forwarded");
     private static final Metadata.Key<String> HISTORY = key("quorate-history");
     private static final Metadata.Key<String> NAMESPACE = key("quorate-namespace");
+    private static final Metadata.Key<String> CLUSTER = key(Headers.CLUSTER);
     private static final Metadata.Key<String> GROUP = key(Recipient.GROUP_HEADER);
 
     private CallHeaders() {}
@@ -35,6 +44,27 @@ final class CallHeaders {
         security.namespace().ifPresent(name -> headers.put(NAMESPACE, name));
         security.recipient().headers().forEach((name, value) -> headers.put(key(name), value));
         return headers;
+    }
+
+    /** Names in each call the cluster that the client expects when the call starts. */
+    static ClientInterceptor naming(Supplier<String> cluster) {
+        return new ClientInterceptor() {
+            @Override
+            public <Q, A> ClientCall<Q, A> interceptCall(
+                    MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+                return new ForwardingClientCall.SimpleForwardingClientCall<>(
+                        next.newCall(method, options)) {
+                    @Override
+                    public void start(ClientCall.Listener<A> listener, Metadata headers) {
+                        String expected = cluster.get();
+                        if (!expected.isEmpty()) {
+                            headers.put(CLUSTER, expected);
+                        }
+                        super.start(listener, headers);
+                    }
+                };
+            }
+        };
     }
 
     static Optional<KvToken> token(Metadata headers) {
@@ -56,6 +86,10 @@ final class CallHeaders {
 
     static Optional<String> namespace(Metadata headers) {
         return Optional.ofNullable(headers.get(NAMESPACE));
+    }
+
+    static String cluster(Metadata headers) {
+        return Objects.requireNonNullElse(headers.get(CLUSTER), "");
     }
 
     static Optional<String> history(Metadata headers) {

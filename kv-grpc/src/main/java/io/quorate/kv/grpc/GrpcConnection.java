@@ -71,6 +71,11 @@ final class GrpcConnection implements KvConnection {
     /** The most recent stream that carries many calls; null if none was opened yet. */
     private volatile @Nullable CallStream stream;
 
+    private final Supplier<String> cluster;
+
+    /** The cluster that the stream names for all its calls. It is written after the stream. */
+    private volatile String streamCluster = "";
+
     private boolean closed;
     private boolean holdsLoop = true;
 
@@ -87,6 +92,7 @@ final class GrpcConnection implements KvConnection {
         this(
                 connect(endpoint, security, lookups, loop),
                 CallHeaders.of(security, endpoint),
+                security.cluster(),
                 loop,
                 () -> lookups.isUnanswered(KvProtocol.endpoint(endpoint).host()));
     }
@@ -95,14 +101,16 @@ final class GrpcConnection implements KvConnection {
      * @param headers the headers of each call
      */
     GrpcConnection(ManagedChannel channel, Metadata headers) {
-        this(channel, headers, EventLoops.acquire(), () -> false);
+        this(channel, headers, () -> "", EventLoops.acquire(), () -> false);
     }
 
     private GrpcConnection(
             ManagedChannel channel,
             Metadata headers,
+            Supplier<String> cluster,
             EventLoop loop,
             BooleanSupplier awaitsLookup) {
+        this.cluster = cluster;
         this.awaitsLookup = awaitsLookup;
         this.loop = loop;
         this.channel = channel;
@@ -110,6 +118,7 @@ final class GrpcConnection implements KvConnection {
                 ClientInterceptors.intercept(
                         NamespaceMethods.forHeaders(channel, headers),
                         Channels::newCall,
+                        CallHeaders.naming(cluster),
                         MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
@@ -153,9 +162,12 @@ final class GrpcConnection implements KvConnection {
     @Override
     public <Q extends Message, A extends Message> CompletableFuture<A> call(
             KvMethod<Q, A> method, Q request, long timeoutNanos) {
+        boolean namesCluster = streamCluster.equals(cluster.get());
         CallStream shared = stream;
         if (shared == null || !shared.isOpen()) {
             openStream(shared);
+        } else if (!namesCluster) {
+            shared.retire();
         } else if (request.getSerializedSize() <= STREAMED_BYTES_MAX && shared.accepts(method)) {
             return shared.call(method, request, timeoutNanos);
         }
@@ -173,8 +185,10 @@ final class GrpcConnection implements KvConnection {
                 && channel.getState(false) == ConnectivityState.READY) {
             synchronized (this) {
                 if (stream == last && !closed) {
+                    String expected = cluster.get();
                     CallStream opened = CallStream.open(calls, loop, callbacks, this::callUnary);
                     stream = opened;
+                    streamCluster = expected;
                     // Retire the stream when the channel loses its connection. After a GOAWAY, for
                     // example from a proxy, the channel reconnects, but open streams would stay on
                     // the old connection until it is cut.

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param history if the caller is a node, the ID of its history
  * @param namespace the namespace that the client named, or that its port belongs to; it need not
  *     exist
+ * @param cluster the cluster that the call is meant for, as the client has named it; empty for any
  */
 public record KvCaller(
         Optional<InetAddress> address,
@@ -28,7 +29,8 @@ public record KvCaller(
         boolean forwarded,
         Optional<Duration> patience,
         Optional<String> history,
-        Optional<String> namespace) {
+        Optional<String> namespace,
+        String cluster) {
 
     /** Creates a caller that names no namespace. */
     public KvCaller(
@@ -38,7 +40,7 @@ public record KvCaller(
             boolean forwarded,
             Optional<Duration> patience,
             Optional<String> history) {
-        this(address, certificate, token, forwarded, patience, history, Optional.empty());
+        this(address, certificate, token, forwarded, patience, history, Optional.empty(), "");
     }
 
     /** Creates a caller that is not a node. */
@@ -78,18 +80,38 @@ public record KvCaller(
     /** Returns a copy with the token of one call. */
     public KvCaller withToken(Optional<KvToken> newToken) {
         return new KvCaller(
-                address, certificate, newToken, forwarded, patience, history, namespace);
+                address, certificate, newToken, forwarded, patience, history, namespace, cluster);
     }
 
     /** Returns a copy that names a namespace. */
     public KvCaller inNamespace(String name) {
         return new KvCaller(
-                address, certificate, token, forwarded, patience, history, Optional.of(name));
+                address,
+                certificate,
+                token,
+                forwarded,
+                patience,
+                history,
+                Optional.of(name),
+                cluster);
+    }
+
+    /** Returns a copy that names a cluster. */
+    public KvCaller inCluster(String expected) {
+        return new KvCaller(
+                address, certificate, token, forwarded, patience, history, namespace, expected);
     }
 
     /** Returns a copy with this timeout. */
     public KvCaller waiting(Duration time) {
         return new KvCaller(
-                address, certificate, token, forwarded, Optional.of(time), history, namespace);
+                address,
+                certificate,
+                token,
+                forwarded,
+                Optional.of(time),
+                history,
+                namespace,
+                cluster);
     }
 }

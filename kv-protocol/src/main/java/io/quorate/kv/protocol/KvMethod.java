@@ -388,6 +388,15 @@ public final class KvMethod<Q extends Message, A extends Message> {
         return needs;
     }
 
+    /**
+     * Whether the method reads or writes data. Internal.
+     *
+     * @hidden
+     */
+    public boolean isAboutData() {
+        return needs == KvRole.READ || needs == KvRole.WRITE;
+    }
+
     /** The default instance of the request type. */
     public Q request() {
         return request;

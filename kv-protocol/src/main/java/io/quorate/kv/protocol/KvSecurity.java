@@ -1,10 +1,12 @@
 package io.quorate.kv.protocol;
 
 import io.quorate.admin.wire.Recipient;
+import io.quorate.api.ClusterId;
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /**
  * How a client encrypts its calls, and identifies itself.
@@ -21,6 +23,7 @@ import java.util.OptionalInt;
  *     #inGroup} and {@link #atMember}
  * @param namespace the namespace that the calls are for; empty for that of the credentials or the
  *     port
+ * @param cluster gives the cluster that each call names; see {@link #inCluster}
  */
 // Programs set the recipient through inGroup and atMember.
 @SuppressWarnings("exports")
@@ -31,7 +34,11 @@ public record KvSecurity(
         boolean forwards,
         Optional<String> history,
         Recipient recipient,
-        Optional<String> namespace) {
+        Optional<String> namespace,
+        Supplier<String> cluster) {
+
+    /** A cluster that is known by its name alone; by none, if that is empty. */
+    private record Named(String get) implements Supplier<String> {}
 
     /** Neither TLS nor a token. */
     public static final KvSecurity NONE =
@@ -50,7 +57,15 @@ public record KvSecurity(
             boolean plainTokens,
             boolean forwards,
             Optional<String> history) {
-        this(tls, token, plainTokens, forwards, history, Recipient.ENDPOINT, Optional.empty());
+        this(
+                tls,
+                token,
+                plainTokens,
+                forwards,
+                history,
+                Recipient.ENDPOINT,
+                Optional.empty(),
+                new Named(""));
     }
 
     /**
@@ -58,7 +73,26 @@ public record KvSecurity(
      */
     public KvSecurity inNamespace(String name) {
         return new KvSecurity(
-                tls, token, plainTokens, forwards, history, recipient, Optional.of(name));
+                tls, token, plainTokens, forwards, history, recipient, Optional.of(name), cluster);
+    }
+
+    /**
+     * Returns a copy whose calls only a cluster with this name serves.
+     *
+     * @throws IllegalArgumentException if no cluster can have this name
+     */
+    public KvSecurity inCluster(String name) {
+        return naming(new Named(new ClusterId(name).name()));
+    }
+
+    /**
+     * Returns a copy that asks for each call which cluster it is meant for. Internal.
+     *
+     * @hidden
+     */
+    public KvSecurity naming(Supplier<String> expected) {
+        return new KvSecurity(
+                tls, token, plainTokens, forwards, history, recipient, namespace, expected);
     }
 
     /** Returns a copy whose calls are for this group of a {@code ReplicaNode}. */
@@ -75,29 +109,45 @@ public record KvSecurity(
     }
 
     private KvSecurity to(Recipient other) {
-        return new KvSecurity(tls, token, plainTokens, forwards, history, other, namespace);
+        return new KvSecurity(
+                tls, token, plainTokens, forwards, history, other, namespace, cluster);
     }
 
     /** Returns a copy for a node of this history; empty if it has none yet. */
     public KvSecurity withHistory(Optional<String> id) {
-        return new KvSecurity(tls, token, plainTokens, forwards, id, recipient, namespace);
+        return new KvSecurity(tls, token, plainTokens, forwards, id, recipient, namespace, cluster);
     }
 
     /** Returns a copy that uses TLS. */
     public KvSecurity over(KvTls files) {
         return new KvSecurity(
-                Optional.of(files), token, plainTokens, forwards, history, recipient, namespace);
+                Optional.of(files),
+                token,
+                plainTokens,
+                forwards,
+                history,
+                recipient,
+                namespace,
+                cluster);
     }
 
     /** Returns a copy that sends a token. */
     public KvSecurity showing(KvToken newToken) {
         return new KvSecurity(
-                tls, Optional.of(newToken), plainTokens, forwards, history, recipient, namespace);
+                tls,
+                Optional.of(newToken),
+                plainTokens,
+                forwards,
+                history,
+                recipient,
+                namespace,
+                cluster);
     }
 
     /** Returns a copy whose calls nodes do not forward. */
     public KvSecurity forwarding() {
-        return new KvSecurity(tls, token, plainTokens, true, history, recipient, namespace);
+        return new KvSecurity(
+                tls, token, plainTokens, true, history, recipient, namespace, cluster);
     }
 
     /**

@@ -22,6 +22,7 @@ final class CallCodec {
     private static final short REQUEST = 1;
     private static final short TIMEOUT_MILLIS = 2;
     private static final short AUTH_TOKEN = 3;
+    private static final short CLUSTER = 4;
     private static final short SUCCESS = 0;
     private static final short FAILURE = 1;
 
@@ -46,11 +47,16 @@ final class CallCodec {
      * The decoded arguments of a call.
      *
      * @param timeoutMillis 0 for no limit
+     * @param cluster empty for any
      */
-    record Arguments<Q>(Q request, long timeoutMillis, Optional<KvToken> token) {}
+    record Arguments<Q>(Q request, long timeoutMillis, Optional<KvToken> token, String cluster) {}
 
     static void writeArguments(
-            TProtocol out, Message request, long timeoutMillis, Optional<KvToken> token)
+            TProtocol out,
+            Message request,
+            long timeoutMillis,
+            Optional<KvToken> token,
+            String cluster)
             throws TException {
         out.writeStructBegin(new TStruct("args"));
         out.writeFieldBegin(new TField("request", TType.STRUCT, REQUEST));
@@ -64,6 +70,11 @@ final class CallCodec {
             out.writeString(token.get().secret());
             out.writeFieldEnd();
         }
+        if (!cluster.isEmpty()) {
+            out.writeFieldBegin(new TField("cluster", TType.STRING, CLUSTER));
+            out.writeString(cluster);
+            out.writeFieldEnd();
+        }
         out.writeFieldStop();
         out.writeStructEnd();
     }
@@ -75,6 +86,7 @@ final class CallCodec {
         Message.Builder request = method.request().newBuilderForType();
         long timeoutMillis = 0;
         Optional<KvToken> token = Optional.empty();
+        String cluster = "";
         in.readStructBegin();
         for (TField field = in.readFieldBegin();
                 field.type != TType.STOP;
@@ -89,13 +101,15 @@ final class CallCodec {
                         Optional.of(in.readString())
                                 .filter(shown -> !shown.isEmpty())
                                 .map(KvToken::shown);
+            } else if (field.id == CLUSTER && field.type == TType.STRING) {
+                cluster = in.readString();
             } else {
                 TProtocolUtil.skip(in, field.type, StructCodec.DEPTH_MAX);
             }
             in.readFieldEnd();
         }
         in.readStructEnd();
-        return new Arguments<>((Q) request.build(), timeoutMillis, token);
+        return new Arguments<>((Q) request.build(), timeoutMillis, token, cluster);
     }
 
     static void writeSuccess(TProtocol out, Message reply) throws TException {

@@ -160,7 +160,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
                             "the arguments cannot be read: " + e.getMessage()));
             return;
         }
-        KvCaller shown = caller(arguments.token());
+        KvCaller shown = caller(arguments.token()).inCluster(arguments.cluster());
         KvCaller caller = frame.namespace().map(shown::inNamespace).orElse(shown);
         Optional<ClientBudget> budget = admission.budgetOf(caller);
         BufferLimit.Share share = budget.map(this::shareOf).orElse(memory);

@@ -33,6 +33,7 @@ final class ThriftConnection implements KvConnection {
     private final @Nullable Supplier<SSLEngine> tls;
     private final Optional<KvToken> token;
     private final Optional<String> namespace;
+    private final Supplier<String> cluster;
     private final ClientThreads threads;
     private final ClientThreads.Running running;
     private @Nullable ThriftLink link;
@@ -44,6 +45,7 @@ final class ThriftConnection implements KvConnection {
         this.tls = security.tls().map(files -> files.clientEngines(address)).orElse(null);
         this.token = security.tokenAt(endpoint);
         this.namespace = security.namespace();
+        this.cluster = security.cluster();
         this.threads = threads;
         this.running = threads.acquire();
     }
@@ -69,7 +71,7 @@ final class ThriftConnection implements KvConnection {
             return null;
         }
         if (link == null || link.isClosed()) {
-            link = ThriftLink.to(node, tls, token, namespace, running);
+            link = ThriftLink.to(node, tls, token, namespace, cluster, running);
         }
         return link;
     }

@@ -65,6 +65,7 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
     private final @Nullable Supplier<SSLEngine> tls;
     private final Optional<KvToken> token;
     private final Optional<String> namespace;
+    private final Supplier<String> cluster;
     private final EventLoop loop;
     private final Callbacks callbacks;
     private final PendingCalls<ThriftCall<?>> calls;
@@ -86,7 +87,9 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
             @Nullable Supplier<SSLEngine> tls,
             Optional<KvToken> token,
             Optional<String> namespace,
+            Supplier<String> cluster,
             ClientThreads.Running threads) {
+        this.cluster = cluster;
         this.node = node;
         this.tls = tls;
         this.token = token;
@@ -102,9 +105,9 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
             @Nullable Supplier<SSLEngine> tls,
             Optional<KvToken> token,
             Optional<String> namespace,
+            Supplier<String> cluster,
             ClientThreads.Running threads) {
-
-        ThriftLink link = new ThriftLink(node, tls, token, namespace, threads);
+        ThriftLink link = new ThriftLink(node, tls, token, namespace, cluster, threads);
         threads.run(() -> link.prepareTls(threads.lookups()));
         return link;
     }
@@ -262,7 +265,9 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
                                 ThriftFrame.callName(namespace, CallCodec.function(method)),
                                 TMessageType.CALL,
                                 sequenceId),
-                        out -> CallCodec.writeArguments(out, request, millis, token));
+                        out ->
+                                CallCodec.writeArguments(
+                                        out, request, millis, token, cluster.get()));
         ThriftCall<A> call = new ThriftCall<>(sequenceId, method, frame, timeoutNanos);
         calls.submit(call);
         return call.future();

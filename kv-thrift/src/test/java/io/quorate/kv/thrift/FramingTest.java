@@ -43,7 +43,7 @@ class FramingTest {
                     ThriftFrame.write(
                             encoding,
                             new TMessage("ping", TMessageType.CALL, size),
-                            out -> CallCodec.writeArguments(out, ping(size), size, token)));
+                            out -> CallCodec.writeArguments(out, ping(size), size, token, "")));
         }
         batch.flush();
 
@@ -65,7 +65,7 @@ class FramingTest {
             ThriftFrame frame = ThriftFrame.read(receiver.readInbound());
             assertThat(frame.message().seqid).isEqualTo(size);
             assertThat(CallCodec.readArguments(frame.body(), KvMethod.PING))
-                    .isEqualTo(new CallCodec.Arguments<>(ping(size), size, token));
+                    .isEqualTo(new CallCodec.Arguments<>(ping(size), size, token, ""));
         }
         assertThat(receiver.finish()).as("further frames").isFalse();
         assertThat(buffered).hasValue(0);

@@ -84,7 +84,7 @@ class ServedConnectionTest {
                         new TMessage("ping", TMessageType.CALL, 1),
                         out ->
                                 CallCodec.writeArguments(
-                                        out, KvMethod.PING.request(), 0, Optional.empty()));
+                                        out, KvMethod.PING.request(), 0, Optional.empty(), ""));
         channel.writeInbound(Arrays.copyOf(call.getArray(), call.length()));
         channel.runPendingTasks();
         assertThat(channel.<Object>readOutbound()).isNotNull();

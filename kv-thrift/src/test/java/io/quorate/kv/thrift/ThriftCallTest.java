@@ -257,7 +257,8 @@ class ThriftCallTest {
                                                                 out,
                                                                 KvMethod.GET.request(),
                                                                 0,
-                                                                token))));
+                                                                token,
+                                                                ""))));
                 service.calls.take().complete(value(1));
                 ThriftFrontEndTest.answer(socket);
             }

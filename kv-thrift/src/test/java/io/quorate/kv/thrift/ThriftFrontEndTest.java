@@ -161,7 +161,7 @@ class ThriftFrontEndTest {
                 ThriftFrame.write(
                         encoding,
                         new TMessage(function, TMessageType.CALL, 5),
-                        out -> CallCodec.writeArguments(out, request, 0, Optional.empty())));
+                        out -> CallCodec.writeArguments(out, request, 0, Optional.empty(), "")));
     }
 
     static ThriftFrame answer(Socket socket) throws IOException, TException {
@@ -258,7 +258,8 @@ class ThriftFrontEndTest {
                                         out,
                                         WriteRequest.getDefaultInstance(),
                                         timeoutMillis,
-                                        Optional.empty())));
+                                        Optional.empty(),
+                                        "")));
     }
 
     @ParameterizedTest
@@ -467,7 +468,8 @@ class ThriftFrontEndTest {
                                                         out,
                                                         method.request(),
                                                         20,
-                                                        Optional.empty()))));
+                                                        Optional.empty(),
+                                                        ""))));
         ThriftFrame answer = answer(socket);
         assertThat(failure(() -> CallCodec.readResult(answer.body(), method)).detail())
                 .satisfies(

@@ -6,6 +6,8 @@ import io.quorate.admin.access.Caller;
 import io.quorate.admin.access.Guard;
 import io.quorate.admin.access.UserLookup;
 import io.quorate.admin.v1.RedisLimits;
+import io.quorate.admin.wire.CallFailure;
+import io.quorate.api.session.ClusterCheck;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
@@ -33,7 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Authorizes every call of Quorate's own protocols. A node's call must also come from a node of the
- * same history.
+ * same history, and a client's call must be meant for this cluster.
  */
 public final class Gate {
 
@@ -57,6 +59,7 @@ public final class Gate {
     private final Guard guard;
     private final CallAudit audit;
     private final Predicate<String> isOtherHistory;
+    private final ClusterCheck cluster;
 
     /**
      * Creates the gate of a node.
@@ -67,7 +70,9 @@ public final class Gate {
             UserSources users,
             AdminAccess access,
             CallAudit audit,
-            Predicate<String> isOtherHistory) {
+            Predicate<String> isOtherHistory,
+            ClusterCheck cluster) {
+        this.cluster = cluster;
         this.users = users;
         this.audit = audit;
         this.isOtherHistory = isOtherHistory;
@@ -134,6 +139,12 @@ public final class Gate {
         return users.callers().namesAnother(caller);
     }
 
+    /** The refusal of a call that is meant for another cluster, or asks which one this is. */
+    public Optional<KvFailure> otherCluster(KvCaller caller, KvMethod<?, ?> method) {
+        return cluster.refusal(caller.cluster(), method.isAboutData())
+                .map(own -> KvFailure.answer(CallFailure.otherCluster(own).detail()));
+    }
+
     Rights identify(KvCaller caller) {
         return users.callers().identify(caller);
     }
@@ -159,6 +170,13 @@ public final class Gate {
             KvMethod<?, ?> method,
             Message request) {
         Optional<Denial> denial = byRights(caller, rights, method, request);
+        // A caller without valid credentials learns nothing about the cluster.
+        if (denial.isEmpty() || rights.isKnown()) {
+            Optional<KvFailure> misdirected = otherCluster(caller, method);
+            if (misdirected.isPresent()) {
+                return misdirected;
+            }
+        }
         if (denial.isEmpty() && caller.history().filter(isOtherHistory).isPresent()) {
             denial = Optional.of(new Denial(denied(OTHER_HISTORY), Refusal.Reason.LOGIN, ""));
         }
@@ -199,8 +217,7 @@ public final class Gate {
         if (rights.has(method.needs())) {
             return DataRules.closedProgram(rights, request).map(lack -> denial(rights, lack));
         }
-        boolean isAboutData = method.needs() == KvRole.READ || method.needs() == KvRole.WRITE;
-        if (isAboutData && rights.isStored()) {
+        if (method.isAboutData() && rights.isStored()) {
             return DataRules.closedProgram(rights, request)
                     .or(() -> new DataRules(rights).check(request))
                     .map(lack -> denial(rights, lack));

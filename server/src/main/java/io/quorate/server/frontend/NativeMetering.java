@@ -36,7 +36,9 @@ public final class NativeMetering {
             boolean forwards,
             KvService service) {
         // The meters would show the keys of another namespace to the users of this one.
-        if (isUnmetered(method) || gate.isOfAnotherNamespace(caller)) {
+        if (isUnmetered(method)
+                || gate.isOfAnotherNamespace(caller)
+                || gate.otherCluster(caller, method).isPresent()) {
             return service;
         }
         return new MeteredCalls(

@@ -1,7 +1,9 @@
 package io.quorate.server.replica;
 
 import io.quorate.api.ReadMode;
+import io.quorate.api.session.ClusterCheck;
 import io.quorate.kv.state.VersionedStore;
+import io.quorate.runtime.history.HistoryGate;
 import io.quorate.server.access.CallAudit;
 import io.quorate.server.access.Gate;
 import io.quorate.server.admin.AdminService;
@@ -20,12 +22,16 @@ import io.quorate.server.lifecycle.Services;
 import io.quorate.server.program.NewcomerCheck;
 import io.quorate.server.users.NodeAccess;
 import io.quorate.server.users.StoredUsers;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The parts of a {@link KvReplica} that admit clients and operators, and that answer their calls.
  */
 final class ReplicaClients {
+    /** Stands for the history that a standalone node lacks. */
+    private static final List<String> STANDALONE = List.of("standalone");
+
     final StoredUsers users;
     final Gate gate;
     final Optional<AdminService> admin;
@@ -103,7 +109,12 @@ final class ReplicaClients {
                         (query, version) ->
                                 group.database()
                                         .snapshotRange(query, version, ReadMode.LINEARIZABLE)),
-                id -> node.history().map(own -> own.isOther(id)).orElse(true));
+                id -> node.history().map(own -> own.isOther(id)).orElse(true),
+                new ClusterCheck(
+                        home.config().cluster(),
+                        () -> node.history().map(HistoryGate::historyIds).orElse(STANDALONE),
+                        store::version,
+                        System::currentTimeMillis));
     }
 
     void serveThrough(FrontEndOpener opener) {

@@ -17,7 +17,8 @@ final class CallerCodec {
     private CallerCodec() {}
 
     static Caller encode(KvCaller caller) {
-        Caller.Builder encoded = Caller.newBuilder().setForwarded(caller.forwarded());
+        Caller.Builder encoded =
+                Caller.newBuilder().setForwarded(caller.forwarded()).setCluster(caller.cluster());
         caller.address()
                 .ifPresent(
                         address -> encoded.setAddress(ByteString.copyFrom(address.getAddress())));
@@ -50,7 +51,8 @@ final class CallerCodec {
                 caller.getForwarded(),
                 when(caller.hasPatienceNanos(), caller.getPatienceNanos()).map(Duration::ofNanos),
                 when(caller.hasHistory(), caller.getHistory()),
-                when(caller.hasNamespace(), caller.getNamespace()));
+                when(caller.hasNamespace(), caller.getNamespace()),
+                caller.getCluster());
     }
 
     private static <T> Optional<T> when(boolean isPresent, T value) {

@@ -24,6 +24,7 @@ import java.util.function.BooleanSupplier;
 public final class Router implements NamespaceRouter {
     private final NamespaceLookup lookup;
     private final AccessControl usersOfDefault;
+    private final Gate gate;
     private final ServedReplicas replicas;
     private final ClientBudget budget;
     private final Optional<LocalCatalog> catalog;
@@ -37,6 +38,7 @@ public final class Router implements NamespaceRouter {
             Optional<LocalCatalog> catalog,
             Optional<NamespaceRelay> relay) {
         this.budget = budget;
+        this.gate = gate;
         this.lookup = lookup;
         this.usersOfDefault = gate.access();
         this.replicas = replicas;
@@ -106,10 +108,10 @@ public final class Router implements NamespaceRouter {
         // A node means the very node that it calls.
         if (caller.history().isPresent()) {
             return local.map(replica -> replica.servedTo(caller, method, hasGivenUp))
-                    .or(() -> refusal(namespace, caller));
+                    .or(() -> refusal(namespace, caller, method));
         }
         if (entry.isEmpty() || !entry.get().getReady()) {
-            return refusal(namespace, caller);
+            return refusal(namespace, caller, method);
         }
         return Optional.of(
                 local.flatMap(replica -> replica.servedIfServing(caller, method, hasGivenUp))
@@ -134,8 +136,10 @@ public final class Router implements NamespaceRouter {
         return catalog.flatMap(all -> all.known(namespace));
     }
 
-    private Optional<KvService> refusal(String namespace, KvCaller caller) {
-        return absence(namespace, caller).map(RefusedCalls::new);
+    private Optional<KvService> refusal(String namespace, KvCaller caller, KvMethod<?, ?> method) {
+        return absence(namespace, caller)
+                .map(absent -> gate.otherCluster(caller, method).orElse(absent))
+                .map(RefusedCalls::new);
     }
 
     /** Why a namespace is not served; empty unless the caller is an operator. */

@@ -3,6 +3,8 @@ package io.quorate.server.access;
 import io.quorate.admin.access.AdminAccess;
 import io.quorate.admin.access.Users;
 import io.quorate.admin.v1.UserTable;
+import io.quorate.api.ClusterId;
+import io.quorate.api.session.ClusterCheck;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.AuditLog;
@@ -11,6 +13,7 @@ import io.quorate.server.users.CurrentUsers;
 import io.quorate.server.users.UserIndex;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -73,6 +76,7 @@ final class Gates {
                         (caller, now) -> callers.finding(callers.identify(caller))),
                 access,
                 new CallAudit(AuditLog.NONE, (query, version) -> new CompletableFuture<>()),
-                history -> true);
+                history -> true,
+                new ClusterCheck(new ClusterId("test"), () -> List.of("own"), () -> 0, () -> 0));
     }
 }

@@ -51,7 +51,7 @@ public final class ThriftCallParsers {
                                         call,
                                         out ->
                                                 CallCodec.writeArguments(
-                                                        out, call.message, 9, TOKEN)),
+                                                        out, call.message, 9, TOKEN, "")),
                         samples(KvMethod::request))
                 .orWith(TException.class)
                 .withExtremes(

@@ -25,7 +25,8 @@ class NodeConnectionRaceTest {
                     NodeConnection node =
                             new NodeConnection(
                                     new FakeConnection().listedIn(opened),
-                                    () -> new FakeConnection().listedIn(opened));
+                                    () -> new FakeConnection().listedIn(opened),
+                                    () -> false);
                     concurrently(
                             () -> {
                                 node.onRequest();

@@ -11,6 +11,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
+import io.quorate.api.session.ClusterCheck;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteGroup;
 import io.quorate.runtime.caller.CallerService;
@@ -180,7 +181,12 @@ public final class RemoteWorld implements SimServer {
                             sessions,
                             new InPlaceReads(sessions),
                             Decoding.IN_PLACE,
-                            host.random("port")::nextLong));
+                            host.random("port")::nextLong,
+                            new ClusterCheck(
+                                    context.cluster(),
+                                    () -> List.of("simulated"),
+                                    () -> 0,
+                                    () -> 0)));
             SimRandom random = host.random("client");
             NodeId other = host.nodes().get(random.below(host.nodes().size())).id();
             RemoteGroup<Long, Long> group =

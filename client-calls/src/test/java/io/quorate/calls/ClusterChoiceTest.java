@@ -1,0 +1,201 @@
+package io.quorate.calls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.ClusterId;
+import io.quorate.api.SavedCounter;
+import io.quorate.api.session.ClusterCheck;
+import io.quorate.api.session.ClusterIdentity;
+import io.quorate.api.support.FutureFailure;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Which cluster serves a client with the endpoints a, b and c, by the nodes' own checks. */
+class ClusterChoiceTest implements ClusterChoice.Protocol {
+
+    private static final class Refused extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        /** Null if the node is down. */
+        private final transient @Nullable ClusterIdentity cluster;
+
+        Refused(String message, @Nullable ClusterIdentity cluster) {
+            super(message);
+            this.cluster = cluster;
+        }
+    }
+
+    private final Map<String, ClusterCheck> nodes = new HashMap<>();
+    private final List<String> warnings = new ArrayList<>();
+    private long millis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
+    private ClusterChoice choice = choiceOf("");
+
+    private ClusterChoice choiceOf(String name) {
+        return new ClusterChoice(
+                name, this, () -> TimeUnit.MILLISECONDS.toNanos(millis), warnings::add);
+    }
+
+    private void put(String name, List<String> ids, long counter, String... endpoints) {
+        for (String endpoint : endpoints) {
+            nodes.put(
+                    endpoint,
+                    new ClusterCheck(new ClusterId(name), () -> ids, () -> counter, () -> millis));
+        }
+    }
+
+    private void found(String name, String history, String... endpoints) {
+        put(name, List.of(history), 1_000_000, endpoints);
+    }
+
+    private void restore(String name, String history, String... endpoints) {
+        millis += 1_000;
+        put(name, List.of(history), new SavedCounter(7, millis).resumeAt(millis), endpoints);
+        millis += 1_000;
+    }
+
+    private String call(String endpoint) {
+        return choice.call(endpoint, true, Long.MAX_VALUE, nanos -> probe(endpoint, choice.get()))
+                .exceptionally(Throwable::getMessage)
+                .join();
+    }
+
+    @Override
+    public List<String> endpoints() {
+        return List.of("a", "b", "c");
+    }
+
+    @Override
+    public CompletableFuture<String> probe(String endpoint, String expected) {
+        ClusterCheck node = nodes.get(endpoint);
+        if (node == null) {
+            return CompletableFuture.failedFuture(new Refused("down", null));
+        }
+        Optional<ClusterIdentity> refusal = node.refusal(expected, true);
+        return refusal.isEmpty()
+                ? CompletableFuture.completedFuture("served")
+                : CompletableFuture.failedFuture(new Refused("refused", refusal.get()));
+    }
+
+    @Override
+    public Failure failureOf(Throwable thrown) {
+        Refused refused = (Refused) FutureFailure.of(thrown);
+        Failure.Kind kind =
+                refused.cluster == null ? Failure.Kind.BROKEN : Failure.Kind.OTHER_CLUSTER;
+        return new Failure(kind, "", false, true, "", refused.cluster, refused);
+    }
+
+    @Override
+    public RuntimeException reworded(Failure refusal, String message) {
+        return new Refused(message, refusal.cluster());
+    }
+
+    @Test
+    void choosesTheClusterOfMostEndpointsAndNamesTheOtherOnce() {
+        found("quorate", "other", "a");
+        found("quorate", "own", "b", "c");
+
+        for (int i = 0; i < 2; i++) {
+            assertThat(call("a")).startsWith("a belongs to cluster quorate (history other)");
+            assertThat(call("b")).isEqualTo("served");
+        }
+
+        assertThat(warnings).singleElement().asString().startsWith("a is passed over");
+    }
+
+    @Test
+    void choosesNoneAfterATie() {
+        found("staging", "other", "a");
+        found("shop", "own", "b");
+
+        assertThat(call("a")).contains("a to cluster staging", "b to cluster shop");
+        assertThat(call("b")).contains("different clusters");
+    }
+
+    @Test
+    void aNameOutweighsTheMajority() {
+        found("staging", "other", "a", "b");
+        found("shop", "own", "c");
+        choice = choiceOf("shop");
+
+        assertThat(call("a")).endsWith("and not to cluster shop");
+        assertThat(call("c")).isEqualTo("served");
+    }
+
+    @Test
+    void staysWhileANewClusterHasAllItsAddresses() {
+        found("quorate", "own", "a", "b", "c");
+        assertThat(call("a")).isEqualTo("served");
+
+        found("quorate", "other", "a", "b");
+        put("quorate", List.of(), 0, "c");
+
+        assertThat(call("a")).contains("history other");
+        assertThat(call("c")).contains("not joined yet");
+    }
+
+    @Test
+    void acceptsEveryIdOfItsHistory() {
+        found("quorate", "late", "a");
+        assertThat(call("a")).isEqualTo("served");
+
+        put("quorate", List.of("early", "late"), 1, "a", "b");
+
+        assertThat(call("b")).isEqualTo("served");
+    }
+
+    @Test
+    void followsARestoreAndNeverReturns() {
+        restore("quorate", "first", "a", "b", "c");
+        assertThat(call("a")).isEqualTo("served");
+        Map<String, ClusterCheck> old = Map.copyOf(nodes);
+
+        nodes.clear();
+        restore("renamed", "second", "b");
+        assertThat(call("b")).isEqualTo("served");
+
+        nodes.putAll(old);
+        assertThat(call("a")).startsWith("a belongs to cluster quorate (history first)");
+    }
+
+    @Test
+    void followsNoRestoreWhileItsClusterAnswers() {
+        found("quorate", "own", "a", "b", "c");
+        assertThat(call("a")).isEqualTo("served");
+
+        restore("quorate", "copy", "a", "b");
+
+        assertThat(call("a")).contains("history copy");
+        assertThat(call("c")).isEqualTo("served");
+    }
+
+    @Test
+    void followsNoCopyThatRanBesideItsCluster() {
+        found("quorate", "own", "a");
+        assertThat(call("a")).isEqualTo("served");
+        restore("quorate", "copy", "b");
+        assertThat(call("a")).isEqualTo("served");
+
+        nodes.remove("a");
+
+        assertThat(call("b")).contains("history copy");
+    }
+
+    @Test
+    void followsNoRestoreUnderAnotherNameThanItWasGiven() {
+        choice = choiceOf("shop");
+        found("shop", "own", "a");
+        assertThat(call("a")).isEqualTo("served");
+
+        restore("staging", "copy", "a");
+
+        assertThat(call("a")).contains("cluster staging");
+    }
+}
