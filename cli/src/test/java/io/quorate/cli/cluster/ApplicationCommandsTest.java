@@ -140,6 +140,18 @@ class ApplicationCommandsTest {
     }
 
     @Test
+    void foundsAGroupOfANodeWithoutAMissingVoterOnRequest() throws Exception {
+        Replica first = app.startNode(1, 3).add(7, app.members(3), new Application.Counter());
+        app.startNode(2, 3).add(7, app.members(3), new Application.Counter());
+        app.await(1, "cluster explain", "waits for the nodes [3]");
+
+        assertThat(app.done(1, "cluster found --group 7").out()).contains("node 1 may bootstrap");
+
+        first.awaitLeader(Duration.ofMinutes(2));
+        assertThat(app.done(1, "cluster found --group 7").out()).contains("nothing was changed");
+    }
+
+    @Test
     void refusesCommandsAboutKeys() {
         app.start(1, 1, "raft");
         for (String line : List.of("kv get a", "kv put a b", "kv list")) {
