@@ -36,7 +36,7 @@ public record ClusterSalvage(
      * What the file holds.
      *
      * @param first the only state, or that of {@code default}
-     * @param leftOut the further namespaces that had data, and could not be saved
+     * @param leftOut the further namespaces that may have had data, and could not be saved
      */
     public record Result(Salvage first, Map<String, BackupInfo> further, List<String> leftOut) {
         public static Result ofOne(Salvage only) {
@@ -49,12 +49,12 @@ public record ClusterSalvage(
         Salvage first = save(Optional.empty(), file);
         BackupFile ofDefault = BackupFile.open(file, done -> {});
         NamespaceCatalog catalog = CatalogInBackup.read(ofDefault);
-        Set<String> unlisted = new TreeSet<>(new NamespaceSalvage(nodes).names());
+        Set<String> unknown = new TreeSet<>(new NamespaceSalvage(nodes).undeletedIn(catalog));
         Map<String, BackupFile> further = new TreeMap<>();
         List<String> leftOut = new ArrayList<>();
         for (Namespace entry : catalog.getNamespacesList()) {
-            unlisted.remove(entry.getName());
             if (NamespaceState.hasServed(entry, catalog)) {
+                unknown.remove(entry.getName());
                 try {
                     further.put(entry.getName(), saveFurther(entry));
                 } catch (IllegalStateException | ConsensusException e) {
@@ -64,10 +64,15 @@ public record ClusterSalvage(
                 }
             }
         }
-        if (!unlisted.isEmpty()) {
+        if (!unknown.isEmpty()) {
             warnings.accept(
-                    "the saved state of default does not list these namespaces, which --namespace saves: "
-                            + String.join(", ", unlisted));
+                    "the saved state of default is from before these namespaces were ready, which --namespace saves: "
+                            + String.join(", ", unknown));
+            // These nodes may lag in default alone. An earlier point rightly lacks later
+            // namespaces.
+            if (point.equals(RestorePoint.LATEST)) {
+                leftOut.addAll(unknown);
+            }
         }
         output.writeAll(ofDefault, further);
         return new Result(first, Maps.transformValues(further, BackupFile::info), leftOut);

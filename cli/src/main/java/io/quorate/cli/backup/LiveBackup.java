@@ -13,8 +13,10 @@ import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.runtime.backup.BackupBundle;
+import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.BackupWriter;
+import io.quorate.server.catalog.CatalogInBackup;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -63,9 +65,11 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
         endpoints.requireSameCluster();
         try (BackupOutput output = new BackupOutput(file, out)) {
             // Without a quorum, the download says what to do.
-            List<Namespace> before = namespaces(true);
+            List<NamespaceStatus> statuses = statuses(true);
+            List<Namespace> before = statuses.stream().map(NamespaceStatus::getEntry).toList();
             NamespaceChoices.requireKnown(without, before);
-            boolean hasSeveral = !chosen(before, without).isEmpty();
+            int restoredGroups = restoredGroups(statuses, without, file);
+            boolean hasSeveral = !chosen(before, without, restoredGroups).isEmpty();
             BackupBundle.Writer bundle = new BackupBundle.Writer(output, hasSeveral);
             BackupInfo first =
                     download(Optional.empty(), output, bundle.next(NamespaceRouter.DEFAULT));
@@ -73,7 +77,7 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
             // The state of default lists the namespaces, and may list one that is newer than
             // before.
             List<Namespace> listed = namespaces(local);
-            List<Namespace> chosen = chosen(listed, without);
+            List<Namespace> chosen = chosen(listed, without, restoredGroups);
             if (hasSeveral == chosen.isEmpty()) {
                 throw changed();
             }
@@ -84,7 +88,7 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
             // Downloads go by name, which another namespace may have taken over.
             if (hasSeveral) {
                 List<Long> ids = namespaces(local).stream().map(Namespace::getId).toList();
-                if (Stream.concat(chosen(before, without).stream(), chosen.stream())
+                if (Stream.concat(chosen(before, without, restoredGroups).stream(), chosen.stream())
                         .anyMatch(entry -> !ids.contains(entry.getId()))) {
                     throw changed();
                 }
@@ -106,15 +110,49 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
     }
 
     /** A namespace that is not ready has had no writes, but may have data from a backup. */
-    private static List<Namespace> chosen(List<Namespace> all, List<String> without) {
+    private static List<Namespace> chosen(
+            List<Namespace> all, List<String> without, int restoredGroups) {
         return all.stream()
+                .filter(entry -> entry.getGroup() > restoredGroups)
                 .filter(entry -> (entry.getReady() || entry.hasRestore()) && !entry.getEnding())
                 .filter(entry -> !without.contains(entry.getName()))
                 .toList();
     }
 
-    /** The further namespaces, by name. An application and a standalone node have none. */
+    /**
+     * The last group that a restore has left without data, or 0. Only the catalog in the state of
+     * {@code default} tells such a namespace from one that has lost its replicas, so that state is
+     * downloaded beforehand if a namespace has none.
+     */
+    private int restoredGroups(List<NamespaceStatus> all, List<String> without, Path file)
+            throws IOException {
+        if (all.stream()
+                .noneMatch(
+                        each ->
+                                lacksReplicas(each)
+                                        && !without.contains(each.getEntry().getName()))) {
+            return 0;
+        }
+        Path beside = BackupOutput.isPipe(file) ? null : file.toAbsolutePath().getParent();
+        try (ScratchFolder scratch = new ScratchFolder(beside)) {
+            Path state = scratch.path().resolve("default.backup");
+            saveOne(Optional.empty(), state);
+            return CatalogInBackup.read(BackupFile.open(state, done -> {})).getRestoredGroups();
+        }
+    }
+
+    private static boolean lacksReplicas(NamespaceStatus status) {
+        return status.getEntry().getReady()
+                && status.getReplicasList().stream()
+                        .allMatch(replica -> replica.getState().getEngine().isEmpty());
+    }
+
     private List<Namespace> namespaces(boolean mayBeOutdated) {
+        return statuses(mayBeOutdated).stream().map(NamespaceStatus::getEntry).toList();
+    }
+
+    /** The further namespaces, by name. An application and a standalone node have none. */
+    private List<NamespaceStatus> statuses(boolean mayBeOutdated) {
         try (KvAdmin admin = KvAdmin.create(endpoints.configAfresh())) {
             return admin
                     .namespaces()
@@ -124,8 +162,7 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
                                     .build())
                     .getNamespacesList()
                     .stream()
-                    .map(NamespaceStatus::getEntry)
-                    .sorted(Comparator.comparing(Namespace::getName))
+                    .sorted(Comparator.comparing(status -> status.getEntry().getName()))
                     .toList();
         } catch (KvClientException e) {
             if (e.code().equals(KvErrorCode.UNIMPLEMENTED)) {
@@ -144,10 +181,19 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
             return download(Optional.of(name), output, bundle.next(name));
         } catch (KvClientException e) {
             throw new IOException(
-                    "the backup is incomplete, since namespace %1$s cannot be saved: %2$s%nSee 'quorate namespace describe %1$s'. To save only the others, add --without %1$s"
-                            .formatted(name, Failure.of(e).message()),
+                    "the backup is incomplete, since namespace %1$s cannot be saved: %2$s%nTo save only the others, add --without %1$s"
+                            .formatted(name, explain(name, e)),
                     e);
         }
+    }
+
+    private static String explain(String name, KvClientException refusal) {
+        if (refusal.code().equals(KvErrorCode.UNAUTHENTICATED)) {
+            return "it requires a login. Add --token-file with the token of an operator, who is an admin of default.%nIf there is none, let the namespace's admin run 'quorate user require-login off --namespace %s', run 'quorate user add ops --role admin --save ops.token', and require the login again."
+                    .formatted(name);
+        }
+        return "%s%nSee 'quorate namespace describe %s'."
+                .formatted(Failure.of(refusal).message(), name);
     }
 
     /**

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
                     + " files do not change. Writes may be lost, so this command asks first.",
             "With --at, it holds an earlier state for a point-in-time restore, if the files still reach back that far."
                     + " Otherwise the command says which positions and times they cover.",
-            "It saves all namespaces. If these nodes lack one, it saves the others, and exits with 1.",
+            "It saves all namespaces. If one cannot be saved, it saves the others, and exits with 1.",
             "With --namespace, it saves only that namespace, for 'quorate namespace create --from-file'.",
             "It also turns the folder of a standalone node, or a copy of it, into a backup.",
             "For an application, name the folders of its stopped replicas by --data."

@@ -108,9 +108,13 @@ class WholeClusterRestoreTest {
 
     @BeforeEach
     void copyTheStore() throws IOException {
-        try (Stream<Path> files = Files.walk(shared.resolve("store"))) {
+        copy(shared.resolve("store"), directory.resolve("store"));
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
-                Files.copy(file, directory.resolve(shared.relativize(file)));
+                Files.copy(file, to.resolve(from.relativize(file)));
             }
         }
     }
@@ -405,7 +409,7 @@ class WholeClusterRestoreTest {
     }
 
     @Test
-    void aBackupFailsWhileANamespaceCannotBeSaved() throws IOException {
+    void aBackupSkipsANamespaceWithoutDataAndNeedsAnOperatorForAClosedOne() throws IOException {
         Path file = directory.resolve("file");
         try (FolderCluster next = next(1)) {
             succeeded(restoreFile(next, shared.resolve("most.backup"), "--without=solo"));
@@ -413,12 +417,75 @@ class WholeClusterRestoreTest {
             keysOf(next, "shop");
             keysOf(next, "unused");
 
+            assertThat(ok(next, "cluster backup " + directory + "/open --json").json())
+                    .containsEntry("leftOut", List.of("solo"));
+
+            String asBoss = " --namespace shop --token-file " + directory + "/boss";
+            ok(next, "user add boss --role admin --namespace shop --save " + directory + "/boss");
+            ok(next, "user require-login on" + asBoss);
             Cli failed = next.run("cluster", "backup", file.toString());
             assertThat(failed.exit()).isOne();
-            assertThat(failed.err()).contains("--without solo");
+            assertThat(failed.err())
+                    .contains("requires a login", "token of an operator", "--without shop");
             assertThat(file).doesNotExist();
-            assertThat(ok(next, "cluster backup " + file + " --without solo --local --json").json())
-                    .containsEntry("leftOut", List.of("solo"));
+            assertThat(
+                            ok(
+                                            next,
+                                            "cluster backup "
+                                                    + directory
+                                                    + "/most --without shop --local --json")
+                                    .json())
+                    .containsEntry("leftOut", List.of("shop", "solo"));
+
+            ok(next, "user require-login off" + asBoss);
+            ok(next, "user add ops --role admin --save " + directory + "/ops");
+            ok(next, "user require-login on" + asBoss);
+            ok(next, "cluster backup " + file + " --token-file " + directory + "/ops");
+        }
+        assertThat(verified(file)).contains("namespace shop").doesNotContain("left out");
+    }
+
+    @Test
+    void aClusterThatWasRestoredWithoutAnyNamespaceIsBackedUp() throws IOException {
+        Path file = directory.resolve("file");
+        try (FolderCluster next = next(1)) {
+            succeeded(
+                    restoreFile(
+                            next, shared.resolve("default.backup"), "--without=shop,solo,unused"));
+            next.start(1);
+            ok(next, "kv get greeting");
+            ok(next, "cluster backup " + file);
+        }
+        assertThat(verified(file)).doesNotContain("left out");
+    }
+
+    @Test
+    void aSalvageFailsIfDefaultLagsBehindANamespace() throws IOException {
+        try (FolderCluster next = next(1)) {
+            Path data = next.config(1).dataDirectory();
+            Path early = directory.resolve("early");
+            next.start(1);
+            ok(next, "kv put greeting hello");
+            next.kill(1);
+            copy(data, early);
+            next.start(1);
+            ok(next, "namespace create late");
+            ok(next, "kv put first 1 --namespace late");
+            next.kill(1);
+            Folders.remove(early.resolve(NodeConfig.NAMESPACES_FOLDER));
+            Files.move(
+                    data.resolve(NodeConfig.NAMESPACES_FOLDER),
+                    early.resolve(NodeConfig.NAMESPACES_FOLDER));
+            Folders.remove(data);
+            Files.move(early, data);
+
+            Cli partial =
+                    Cli.run(
+                            "cluster salvage %s/file --yes --config %s"
+                                    .formatted(directory, next.folder().config())
+                                    .split(" "));
+            assertThat(partial.out()).contains("left out: late");
+            assertThat(partial.exit()).isOne();
         }
     }
 

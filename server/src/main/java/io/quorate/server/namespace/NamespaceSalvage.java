@@ -1,6 +1,8 @@
 package io.quorate.server.namespace;
 
+import com.google.common.collect.Maps;
 import io.quorate.admin.v1.Namespace;
+import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.runtime.backup.RestorePoint;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +40,18 @@ public record NamespaceSalvage(List<NodeConfig> nodes) {
     /** The namespaces of which any of the nodes has a folder. */
     public Set<String> names() throws IOException {
         return newestByName().keySet();
+    }
+
+    /** Those of {@link #names} that a catalog does not show as deleted, though it may lack them. */
+    public Set<String> undeletedIn(NamespaceCatalog catalog) throws IOException {
+        Set<Long> deleted = new HashSet<>(catalog.getDeletedMap().values());
+        for (Namespace entry : catalog.getNamespacesList()) {
+            if (entry.getEnding()) {
+                deleted.add(entry.getId());
+            }
+        }
+        return Maps.filterValues(newestByName(), found -> !deleted.contains(found.owner().id()))
+                .keySet();
     }
 
     /**
