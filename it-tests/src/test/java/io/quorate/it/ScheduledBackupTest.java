@@ -10,9 +10,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
+import io.quorate.backup.archive.Archive;
+import io.quorate.backup.archive.ArchiveId;
+import io.quorate.backup.archive.Heartbeat;
 import io.quorate.backup.archive.Identities;
+import io.quorate.backup.store.FolderStore;
 import io.quorate.testing.s3.S3Server;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -171,6 +176,83 @@ class ScheduledBackupTest {
             done(restore, "--group", 7);
             nodes.add(7, "paxos", 1);
             assertThat(nodes.commandsAt(1, 7)).containsExactly("of 7", "last");
+        }
+    }
+
+    @Test
+    void aNodeWithoutAMarkWaitsForItsDiskAndItsIdleGroupsReachOneTime() throws IOException {
+        Path store = directory.resolve("backups");
+        Path disk = directory.resolve("disk");
+        int[] groups = {0, 7, 8};
+        Instant idle;
+        try (NodeCluster nodes = backedUpNode(store)) {
+            for (int group : groups) {
+                nodes.add(group, "raft", 1);
+                join(nodes.submit(1, group, "a"));
+                awaitBackup(nodes.replica(1, group));
+            }
+            // Release 0.6.0 keeps no such record.
+            Files.delete(nodes.folder(1).resolve("backup-spool/folder-mark"));
+        }
+        Files.move(store, disk);
+        Files.createDirectory(store);
+
+        try (NodeCluster nodes = backedUpNode(store)) {
+            for (int group : groups) {
+                nodes.add(group, "raft", 1);
+                join(nodes.submit(1, group, "b"));
+            }
+            await(
+                    "a concern",
+                    () -> nodes.replica(1, 7).concerns().toString().contains("mount its disk"));
+            assertThat(store).isEmptyDirectory();
+
+            Files.move(disk, store, StandardCopyOption.ATOMIC_MOVE);
+            IntStream.of(groups).forEach(group -> awaitBackup(nodes.replica(1, group)));
+            idle = Instant.now();
+            await("heartbeats", () -> haveHeartbeatsAfter(store, idle));
+        }
+
+        try (NodeCluster nodes =
+                new NodeCluster(directory.resolve("new"), 1, "inmemory", any -> any)) {
+            for (int group : groups) {
+                done(
+                        "restore",
+                        store,
+                        "--at",
+                        idle,
+                        "--identity",
+                        key,
+                        "--data",
+                        nodes.folder(1),
+                        "--group",
+                        group);
+                nodes.add(group, "raft", 1);
+                assertThat(nodes.commandsAt(1, group)).containsExactly("a", "b");
+            }
+        }
+    }
+
+    private NodeCluster backedUpNode(Path store) throws IOException {
+        return new NodeCluster(
+                directory.resolve("old"),
+                1,
+                "inmemory",
+                builder -> builder.backups(settings("folder", store)));
+    }
+
+    private static boolean haveHeartbeatsAfter(Path folder, Instant time) {
+        try (FolderStore store = new FolderStore(folder)) {
+            for (ArchiveId id : ArchiveId.allIn(store)) {
+                if (Heartbeat.lastOf(new Archive(store, id))
+                        .filter(last -> last.timeMillis() > time.toEpochMilli())
+                        .isEmpty()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

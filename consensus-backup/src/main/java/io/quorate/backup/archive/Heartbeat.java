@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * How far a group had got at a time, by its leader's word. It tells a log that ends because the
  * group was idle from one that has lost its end.
  *
- * <p>Each node keeps replacing one object in the archive of its group 0, with a line for each
+ * <p>Each node keeps replacing one object in its groups' {@link #homeOf home}, with a line for each
  * group: the history, both positions, the time, the engine, and the SHA-256 of these.
  *
  * @param position that of the group's last command; 0 if it has had none
@@ -27,13 +27,17 @@ public record Heartbeat(
     private static final int BYTES_MAX = 32 << 20;
     private static final Pattern LINE =
             Pattern.compile("(\\S+) (\\d{1,18}) (\\d{1,18}) (\\d{1,15}) (\\S+) \\w+");
+    private static final Pattern FURTHER_GROUP = Pattern.compile("-group-[1-9].*");
 
     /**
      * The archive with another's heartbeats. A namespace's history is that of {@code default}, then
-     * {@code _} and more.
+     * {@code _} and more. That of an application's group is the node's, then {@code -group-}, its
+     * number and more. A node need not have a group 0, so the others share a home without backups.
      */
     public static ArchiveId homeOf(ArchiveId archive) {
-        return new ArchiveId(archive.cluster(), archive.history().split("_", 2)[0]);
+        String history = archive.history().split("_", 2)[0];
+        return new ArchiveId(
+                archive.cluster(), FURTHER_GROUP.matcher(history).replaceFirst("-groups"));
     }
 
     /** Replaces those of a node. */

@@ -67,7 +67,7 @@ public record Reach(Verdict verdict, Instant until) {
             return;
         }
         throw new IOException(
-                "%s cannot be restored: the backups end at %s, and %s. If the cluster still runs, try again in a few seconds; otherwise --at latest restores what there is"
+                "%s cannot be restored: the backups end at %s, and %s. --at latest restores what there is. If that time has only just passed and the cluster still runs, try again in a few seconds"
                         .formatted(
                                 point,
                                 until,

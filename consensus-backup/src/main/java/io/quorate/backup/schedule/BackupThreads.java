@@ -9,6 +9,7 @@ import io.quorate.api.support.DurableFiles;
 import io.quorate.api.support.OpenParts;
 import io.quorate.api.support.ThreadSet;
 import io.quorate.backup.store.ObjectStore;
+import io.quorate.backup.store.ObjectStores;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupReporter;
 import io.quorate.runtime.backup.BackupScheduler;
@@ -164,6 +165,13 @@ final class BackupThreads implements BackupScheduler {
 
         @Override
         public void start(BackupSubject subject) {
+            if (ObjectStores.isUrl(settings.location())) {
+                try {
+                    MarkedFolder.recordNone(spools);
+                } catch (IOException e) {
+                    LOG.debug("{} gets its record at the next start", spools, e);
+                }
+            }
             backup.start(subject);
             logs.add(backup);
             started.add(backup);

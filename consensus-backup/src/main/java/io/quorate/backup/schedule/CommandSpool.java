@@ -9,6 +9,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
@@ -79,10 +80,28 @@ final class CommandSpool {
     /** Opens a spool with the files that this storage has left. The folder need not exist. */
     static CommandSpool open(Path folder, Supplier<String> storage, SpoolSpace space) {
         CommandSpool spool = new CommandSpool(folder, storage, space);
-        String[] names = Objects.requireNonNullElse(folder.toFile().list(), new String[0]);
-        Stream.of(names).filter(NAME.asMatchPredicate()).sorted().forEach(spool::recover);
+        namesIn(folder).filter(NAME.asMatchPredicate()).sorted().forEach(spool::recover);
         space.share(spool);
         return spool;
+    }
+
+    /** The archives of the spools in a node's folder that have had commands. */
+    static List<ArchiveId> archivesIn(Path spools) {
+        List<ArchiveId> archives = new ArrayList<>();
+        for (Path folder : namesIn(spools).sorted().map(spools::resolve).toList()) {
+            try {
+                if (namesIn(folder).anyMatch(NAME.asMatchPredicate())) {
+                    SpoolLabel.in(folder).map(SpoolLabel::archive).ifPresent(archives::add);
+                }
+            } catch (IOException e) {
+                LOG.warn("the label of {} cannot be read: {}", folder, e.toString());
+            }
+        }
+        return archives;
+    }
+
+    private static Stream<String> namesIn(Path folder) {
+        return Stream.of(Objects.requireNonNullElse(folder.toFile().list(), new String[0]));
     }
 
     private synchronized void recover(String name) {

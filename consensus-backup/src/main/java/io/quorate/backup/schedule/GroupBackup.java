@@ -134,16 +134,10 @@ final class GroupBackup implements LogThreads.Source {
                 });
     }
 
-    /**
-     * Empty unless this replica leads, and has applied all that it knows to be decided. An
-     * application's further groups have none, since they share no archive.
-     */
+    /** Empty unless this replica leads, and has applied all that it knows to be decided. */
     Optional<Heartbeat> heartbeat() {
         Uploads current = uploads;
-        if (current == null
-                || isClosed
-                || isForked
-                || (origin.isApplication() && origin.group() != 0)) {
+        if (current == null || isClosed || isForked) {
             return Optional.empty();
         }
         ConsensusEngine engine = Objects.requireNonNull(subject).engine();

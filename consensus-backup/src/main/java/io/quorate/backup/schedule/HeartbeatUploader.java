@@ -10,12 +10,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Uploads the {@link Heartbeat}s of the groups that a node leads, in one request. For one thread at
- * a time.
+ * Uploads the {@link Heartbeat}s of the groups that a node leads, in one request for each home. For
+ * one thread at a time.
  */
 final class HeartbeatUploader {
     static final int PERIOD_TICKS = 5;
@@ -34,11 +35,7 @@ final class HeartbeatUploader {
         this.store = store;
     }
 
-    /**
-     * A failure costs no backup, and so is not reported.
-     *
-     * @param current all have the same {@link Heartbeat#homeOf home}
-     */
+    /** A failure costs no backup, and so is not reported. */
     void upload(List<Heartbeat> current) {
         if (current.isEmpty()) {
             return;
@@ -46,11 +43,20 @@ final class HeartbeatUploader {
         Heartbeat any = current.get(0);
         last.values().removeIf(each -> each.timeMillis() < any.timeMillis() - KEEP_MILLIS);
         current.forEach(each -> last.put(each.archive(), each));
+        Map<ArchiveId, List<Heartbeat>> byHome =
+                last.values().stream().collect(Collectors.groupingBy(HeartbeatUploader::homeOf));
         try {
-            Heartbeat.putAll(
-                    new Archive(store, Heartbeat.homeOf(any.archive())), self, last.values());
+            for (ArchiveId home :
+                    current.stream().map(HeartbeatUploader::homeOf).distinct().toList()) {
+                Heartbeat.putAll(
+                        new Archive(store, home), self, byHome.getOrDefault(home, List.of()));
+            }
         } catch (IOException | RuntimeException e) {
             LOG.debug("node {} cannot upload its heartbeats", self, e);
         }
+    }
+
+    private static ArchiveId homeOf(Heartbeat heartbeat) {
+        return Heartbeat.homeOf(heartbeat.archive());
     }
 }

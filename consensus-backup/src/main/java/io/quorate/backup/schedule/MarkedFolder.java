@@ -1,6 +1,7 @@
 package io.quorate.backup.schedule;
 
 import io.quorate.api.support.DurableFiles;
+import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.store.FolderStore;
 import io.quorate.backup.store.ObjectStore;
 import java.io.IOException;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>At its first use of a location, the node puts an empty file, its mark, into its cluster's
  * folder there, and records that on its own disk. Each node has a mark of its own, so that a new
- * node which writes into a mount point leads no other there. Thread-safe.
+ * node which writes into a mount point leads no other there. A node that has spooled commands
+ * without such a record marks only a folder with one of their archives. Thread-safe.
  */
 final class MarkedFolder implements ObjectStore {
     private static final String RECORD = "folder-mark";
@@ -33,6 +35,9 @@ final class MarkedFolder implements ObjectStore {
     /** Stays the same, so that attempts which fail leave no further files. */
     private final String newMark = ".node-" + UUID.randomUUID();
 
+    /** The archives of the commands that earlier runs have spooled, if they left no record. */
+    private final List<ArchiveId> earlier;
+
     private @Nullable Path mark;
 
     private interface Operation<T> {
@@ -40,12 +45,21 @@ final class MarkedFolder implements ObjectStore {
     }
 
     /**
-     * @param ownFolder on the node's own disk
+     * @param ownFolder has the node's spools
      */
     MarkedFolder(Path root, Path ownFolder) {
         this.root = root.toAbsolutePath().normalize();
         this.store = new FolderStore(root);
         this.record = ownFolder.resolve(RECORD);
+        this.earlier = Files.exists(record) ? List.of() : CommandSpool.archivesIn(ownFolder);
+    }
+
+    /** Records that a node's backups go to no folder, so that a later one need not have them. */
+    static void recordNone(Path ownFolder) throws IOException {
+        if (!Files.exists(ownFolder.resolve(RECORD))) {
+            DurableFiles.createDirectories(ownFolder);
+            DurableFiles.write(ownFolder.resolve(RECORD), "");
+        }
     }
 
     @Override
@@ -101,10 +115,21 @@ final class MarkedFolder implements ObjectStore {
 
     private void require(Path expected) throws IOException {
         if (!Files.exists(expected)) {
-            throw new IOException(
-                    "%s is not the folder that has the earlier backups, or cannot be read; mount its disk again. If those backups are gone for good, begin new ones there by creating the empty file %s"
-                            .formatted(root, expected));
+            throw refusal("the empty file " + expected);
         }
+    }
+
+    private void requireEarlier() throws IOException {
+        List<Path> archives = earlier.stream().map(id -> root.resolve(id.toString())).toList();
+        if (!archives.isEmpty() && archives.stream().noneMatch(Files::exists)) {
+            throw refusal("the folder " + archives.get(0));
+        }
+    }
+
+    private IOException refusal(String lacking) {
+        return new IOException(
+                "%s is not the folder that has the earlier backups, or cannot be read; mount its disk again. If those backups are gone for good, begin new ones there by creating %s"
+                        .formatted(root, lacking));
     }
 
     /**
@@ -118,11 +143,13 @@ final class MarkedFolder implements ObjectStore {
                             ? new String(Files.readAllBytes(record), StandardCharsets.UTF_8)
                             : "";
             if (!recorded.startsWith(location)) {
+                requireEarlier();
+                // If the mark cannot be written, the next run must not expect uploads of this one.
+                recordNone(record.resolveSibling(""));
                 String cluster = name.substring(0, name.indexOf('/') + 1);
                 String created = cluster + newMark;
                 store.put(created, new byte[0]);
                 recorded = location + created + "\n";
-                DurableFiles.createDirectories(record.resolveSibling(""));
                 DurableFiles.write(record, recorded);
             }
             mark = root.resolve(recorded.substring(location.length()).strip());

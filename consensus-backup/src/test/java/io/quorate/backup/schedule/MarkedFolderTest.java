@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.quorate.backup.archive.ArchiveId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,37 @@ class MarkedFolderTest {
 
         store.put("c/id/a", CONTENT);
         assertThat(store.folders("c/")).containsExactly("id");
+    }
+
+    private void spoolWithoutRecord(String node) throws IOException {
+        Path spool = directory.resolve(node).resolve("0");
+        new SpoolLabel(new ArchiveId("c", "id"), "storage").writeIn(spool);
+        Files.createFile(spool.resolve("0".repeat(18) + ".spool"));
+    }
+
+    @Test
+    void aNodeWithEarlierUploadsButNoMarkWaitsForTheirFolder() throws IOException {
+        spoolWithoutRecord("upgraded");
+        MarkedFolder store = open("mount", "upgraded");
+        assertThatThrownBy(() -> store.put("c/id/a", CONTENT))
+                .hasMessageContaining("mount its disk")
+                .hasMessageEndingWith("the folder " + directory.resolve("mount/c/id"));
+        assertThat(directory.resolve("mount")).doesNotExist();
+
+        Files.createDirectories(directory.resolve("mount/c/id"));
+        store.put("c/id/a", CONTENT);
+    }
+
+    @Test
+    void aNodeWhoseFirstUseHasFailedExpectsNoUploads() throws IOException {
+        Files.createFile(directory.resolve("other"));
+        assertThatThrownBy(() -> open("other", "new-node").put("c/id/a", CONTENT))
+                .hasMessageContaining("cannot write");
+        spoolWithoutRecord("new-node");
+        Files.delete(directory.resolve("other"));
+
+        open("other", "new-node").put("c/id/a", CONTENT);
+        assertThat(directory.resolve("other/c/id/a")).exists();
     }
 
     @Test
