@@ -1,5 +1,6 @@
 package io.quorate.server.disk;
 
+import io.quorate.api.Concern;
 import io.quorate.admin.status.DataFiles;
 import io.quorate.admin.status.StatusNotes;
 import io.quorate.api.Providers;
@@ -51,6 +52,10 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
     private final Reserve reserve;
     private final DataFiles data;
     private final FolderConcern folder;
+
+    /** Updated with each check, since a status must not wait for the disk. */
+    private volatile List<Concern> folderConcerns;
+
     private volatile Space space = Space.UNLIMITED;
     private volatile Optional<String> refusedWrite = Optional.empty();
 
@@ -74,6 +79,7 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
                                 config.dataDirectory().resolve(NodeConfig.STORE_FOLDER),
                                 config.dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER)));
         this.folder = new FolderConcern(config.self(), config.dataDirectory());
+        this.folderConcerns = folder.concerns();
         this.reserve = new Reserve(new FileVolume(config.dataDirectory()), segmentBytes(config));
         check(reserve::open);
     }
@@ -102,6 +108,7 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
                     Files.isDirectory(config.dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER));
             reserve.setLogCount(hasNamespaces ? 2 : 1);
             check(() -> reserve.check(dataBytes.orElse(0)));
+            folderConcerns = folder.concerns();
         } finally {
             checkAfter(isTight() ? TIGHT_PERIOD_MILLIS : PERIOD_MILLIS);
         }
@@ -165,7 +172,7 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
                 .setDiskFree(now.freeBytes())
                 .setDiskFull(full.isPresent());
         addConcerns(status, now);
-        folder.concerns().forEach(concern -> StatusNotes.concern(status, concern));
+        folderConcerns.forEach(concern -> StatusNotes.concern(status, concern));
     }
 
     private void addConcerns(StatusReply.Builder status, Space now) {
