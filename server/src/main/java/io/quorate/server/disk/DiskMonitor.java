@@ -1,8 +1,8 @@
 package io.quorate.server.disk;
 
-import io.quorate.api.Concern;
 import io.quorate.admin.status.DataFiles;
 import io.quorate.admin.status.StatusNotes;
+import io.quorate.api.Concern;
 import io.quorate.api.Providers;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageProvider;
