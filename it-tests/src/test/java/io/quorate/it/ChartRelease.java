@@ -15,7 +15,7 @@ import java.util.List;
 record ChartRelease(String name, List<YamlNode> objects) {
 
     /**
-     * @param values as for Helm's {@code --set}
+     * @param given as for Helm's {@code --set}
      */
     static ChartRelease render(String name, String given, Path... files)
             throws IOException, InterruptedException {
