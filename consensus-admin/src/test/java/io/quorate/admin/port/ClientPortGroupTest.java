@@ -98,8 +98,9 @@ class ClientPortGroupTest {
     }
 
     @Test
-    void newGroupNeedsOnlyAMajorityAndItsSessionsSurviveASnapshotAndARestart() {
+    void groupOfAMajorityOpensSessionsThatSurviveASnapshotAndARestart() {
         start("raft", 0, 1);
+        replicas[0].found();
         String session = callers.get(0).open();
         assertThat(callers.get(1).result(command("5", session, 1))).isEqualTo("5");
         replicas[0].admin().snapshot().toCompletableFuture().join();
@@ -117,6 +118,7 @@ class ClientPortGroupTest {
     void firstSessionOfAGroupInUseWaitsForAMemberThatIsDown(boolean wasHeard)
             throws InterruptedException {
         start("raft", 0, 1);
+        replicas[0].found();
         if (wasHeard) {
             start("raft", 2);
             PortClient.await(() -> !callers.get(0).members().getMembers(2).getAddress().isEmpty());

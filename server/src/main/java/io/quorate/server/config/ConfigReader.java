@@ -134,11 +134,14 @@ public final class ConfigReader {
                 sources.values.putIfAbsent(
                         ConfigSchema.DATA_DIR,
                         new ConfigValue(text(ConfigSchema.DATA_DIR), "default", true));
-                sources.values.putIfAbsent(
-                        ConfigSchema.FOUNDED_FILE,
-                        new ConfigValue(sources.fileName + ".founded", "default", true));
             }
             sources.values.forEach(this::take);
+            boolean standalone = text(ConfigSchema.MODE).equals(DeploymentMode.STANDALONE.word());
+            if (sources.paths != null
+                    && !standalone
+                    && !sources.values.containsKey(ConfigSchema.FOUNDED_FILE)) {
+                takePath(ConfigSchema.FOUNDED_FILE, sources.fileName + ".founded");
+            }
             warnings.addAll(sources.warnings);
             for (Part part : Part.values()) {
                 checkName(part);
@@ -146,7 +149,7 @@ public final class ConfigReader {
             checkCluster();
             boolean insecure = text(ConfigSchema.INSECURE).equals("true");
             Map<String, ListenCheck> ofMembers = checkListenAddresses();
-            boolean standalone = text(ConfigSchema.MODE).equals(DeploymentMode.STANDALONE.word());
+
             new SecurityChecks(this::text, this::mistake, warnings::add).run(standalone, insecure);
             MemberTables members =
                     new MemberTables(
