@@ -3,9 +3,13 @@ package io.quorate.calls;
 import io.quorate.api.session.ClusterCheck;
 import io.quorate.api.session.ClusterIdentity;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -21,11 +25,13 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>The first call asks for the node's cluster, and is refused with the answer.
  *   <li>A {@link Survey} asks the other endpoints. The cluster with the most of them is chosen, and
- *       the call is repeated. After a tie, none is.
- *   <li>A restore begins a new history. The client moves to it only if it was restored after the
- *       chosen cluster last served the client, and no endpoint answers for the chosen one any more.
- *       So a copy that runs beside its original gets no calls. The name may change with a restore,
- *       unless the client was given one.
+ *       the call is repeated. After a tie, none is. Nodes that know no check serve the client
+ *       meanwhile, and have a vote too.
+ *   <li>A restore begins a new history. The client moves to it only if it comes from a backup of
+ *       the chosen cluster, was restored after that last served the client, has most of the listed
+ *       endpoints, and no endpoint answers for the chosen one any more. So a copy that runs beside
+ *       its original gets no calls. The name may change with a restore, unless the client was given
+ *       one.
  * </ol>
  */
 public final class ClusterChoice implements Supplier<String> {
@@ -36,10 +42,15 @@ public final class ClusterChoice implements Supplier<String> {
         /** The endpoints at which the client expects its cluster. */
         List<String> endpoints();
 
+        /** Those of the endpoints that the client was given. */
+        default List<String> listed() {
+            return endpoints();
+        }
+
         /**
          * Makes a call without effect that names this cluster, and ends within {@link #probeNanos}.
          */
-        CompletableFuture<?> probe(String endpoint, String expected);
+        CompletableFuture<Unchecked> probe(String endpoint, String expected);
 
         Failure failureOf(Throwable thrown);
 
@@ -52,6 +63,14 @@ public final class ClusterChoice implements Supplier<String> {
         RuntimeException reworded(Failure refusal, String message);
     }
 
+    /**
+     * What a node that knows no {@link ClusterCheck} tells when it serves a probe.
+     *
+     * @param key begins with its {@link ClusterIdentity#key}; empty if the reply has none
+     * @param leader the endpoint of its leader; empty if the reply has none
+     */
+    public record Unchecked(String key, String leader) {}
+
     private static final long PROBE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     /** Clocks drift apart by less than one part in so many. */
@@ -59,8 +78,10 @@ public final class ClusterChoice implements Supplier<String> {
 
     /**
      * @param atNanos when the identity arrived
+     * @param kin the origins of this cluster's restores, and of restores from an earlier backup of
+     *     its line
      */
-    private record Chosen(ClusterIdentity cluster, String key, long atNanos) {}
+    private record Chosen(ClusterIdentity cluster, String key, long atNanos, Set<String> kin) {}
 
     private final String name;
     private final String question;
@@ -72,6 +93,9 @@ public final class ClusterChoice implements Supplier<String> {
 
     /** When the last call was sent that the chosen cluster has served. */
     private volatile long servedNanos;
+
+    /** The endpoint that has served that call, which may be a leader that is not listed. */
+    private volatile String servedAt = "";
 
     /** The survey that runs, or else the last one. */
     private CompletableFuture<?> survey = CompletableFuture.completedFuture(true);
@@ -174,6 +198,7 @@ public final class ClusterChoice implements Supplier<String> {
                     if (thrown == null) {
                         if (isAboutData) {
                             servedNanos = sentNanos;
+                            servedAt = endpoint;
                         }
                         passedOver.onServed(endpoint);
                         result.complete(reply);
@@ -264,8 +289,12 @@ public final class ClusterChoice implements Supplier<String> {
             }
             survey = done;
         }
-        String asked = own == null ? question : own.key + ClusterCheck.ASK;
-        new Survey(protocol, asked, cluster -> own == null && mayChoose(cluster))
+        String asked = (own == null ? name : own.key) + ClusterCheck.PROBE;
+        List<String> known = new ArrayList<>(protocol.endpoints());
+        if (own != null && !servedAt.isEmpty()) {
+            known.add(servedAt);
+        }
+        new Survey(protocol, known, asked, cluster -> own == null && mayChoose(cluster))
                 .start(endpoint, found)
                 .thenAccept(this::choose)
                 .whenComplete((nothing, never) -> done.complete(true));
@@ -280,25 +309,33 @@ public final class ClusterChoice implements Supplier<String> {
         if (own == null) {
             return true;
         }
+        if (Collections.disjoint(own.kin, found.origins())) {
+            return false;
+        }
         // By the clock of the chosen cluster, since that of this machine may be wrong.
         long servedMillis = Math.max(0, TimeUnit.NANOSECONDS.toMillis(servedNanos - own.atNanos));
         return found.wasRestoredAfter(
                 own.cluster.clockMillis() + servedMillis - servedMillis / DRIFT_PARTS);
     }
 
-    private synchronized void choose(Map<String, ClusterIdentity> answers) {
+    private synchronized void choose(Survey.Votes votes) {
+        Map<String, ClusterIdentity> answers = votes.identified();
         Chosen own = chosen;
         if (own != null && answers.values().stream().anyMatch(at -> at.key().equals(own.key))) {
             return;
         }
         Optional<ClusterIdentity> winner =
-                Survey.mostFrequent(answers.values().stream().filter(this::mayChoose).toList());
+                votes.winner(this::mayChoose)
+                        .filter(best -> own == null || votes.isAtMostOf(protocol.listed(), best));
         if (winner.isEmpty()) {
-            tie = Survey.describe(answers);
+            tie = votes.describe();
             return;
         }
         servedNanos = nanoTime.getAsLong();
-        chosen = new Chosen(winner.get(), winner.get().key(), servedNanos);
+        Set<String> kin = new HashSet<>(own == null ? winner.get().origins() : own.kin);
+        kin.add(winner.get().history());
+        kin.add(ClusterIdentity.originNamed(winner.get().name()));
+        chosen = new Chosen(winner.get(), winner.get().key(), servedNanos, kin);
         answers.forEach(
                 (endpoint, found) -> {
                     // Another ID may be one of the same history, which only its node can tell.

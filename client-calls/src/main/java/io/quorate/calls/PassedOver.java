@@ -1,5 +1,6 @@
 package io.quorate.calls;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +43,7 @@ final class PassedOver {
             return;
         }
         refusedNanos.remove(endpoint);
-        for (String other : unnamed.keySet()) {
+        for (String other : List.copyOf(unnamed.keySet())) {
             String problem = unnamed.remove(other);
             if (problem != null && !other.equals(endpoint)) {
                 warnings.accept(other + " is passed over, because it " + problem);

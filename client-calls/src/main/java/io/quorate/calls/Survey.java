@@ -1,7 +1,7 @@
 package io.quorate.calls;
 
 import io.quorate.api.session.ClusterIdentity;
-import java.util.Collection;
+import io.quorate.calls.ClusterChoice.Unchecked;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,38 +9,113 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks all endpoints of a client at once which cluster they belong to. Thread-safe. */
 final class Survey {
 
+    /**
+     * The answers by their endpoints. Those that are down, or refuse the credentials, are left out.
+     *
+     * <p>During an upgrade, a cluster has nodes of both kinds. So an unchecked node votes for the
+     * cluster whose history it tells, or that its leader belongs to. All other unchecked nodes
+     * count as one cluster, which cannot be chosen.
+     */
+    record Votes(Map<String, ClusterIdentity> identified, Map<String, Unchecked> unchecked) {
+
+        private Optional<ClusterIdentity> at(String endpoint) {
+            Unchecked node = unchecked.get(endpoint);
+            if (node == null) {
+                return Optional.ofNullable(identified.get(endpoint));
+            }
+            return identified.values().stream()
+                    .filter(
+                            found ->
+                                    !found.history().isEmpty()
+                                            && node.key().startsWith(found.key()))
+                    .findFirst()
+                    .or(() -> Optional.ofNullable(identified.get(node.leader())));
+        }
+
+        private Stream<String> endpoints() {
+            return Stream.concat(identified.keySet().stream(), unchecked.keySet().stream());
+        }
+
+        private long count(Stream<String> endpoints, ClusterIdentity cluster) {
+            return endpoints
+                    .map(this::at)
+                    .flatMap(Optional::stream)
+                    .filter(vote -> vote.key().equals(cluster.key()))
+                    .count();
+        }
+
+        private long count(ClusterIdentity cluster) {
+            return count(endpoints(), cluster);
+        }
+
+        /** Whether more than half of these endpoints have voted for a cluster. */
+        boolean isAtMostOf(List<String> endpoints, ClusterIdentity cluster) {
+            return 2 * count(endpoints.stream().distinct(), cluster)
+                    > endpoints.stream().distinct().count();
+        }
+
+        /** The candidate with more votes than any other, and than the unidentified nodes. */
+        Optional<ClusterIdentity> winner(Predicate<ClusterIdentity> isCandidate) {
+            List<ClusterIdentity> candidates =
+                    identified.values().stream().filter(isCandidate).toList();
+            long unidentified = endpoints().filter(endpoint -> at(endpoint).isEmpty()).count();
+            return candidates.stream()
+                    .filter(one -> count(one) > unidentified)
+                    .filter(one -> candidates.stream().allMatch(other -> beats(one, other)))
+                    .findFirst();
+        }
+
+        private boolean beats(ClusterIdentity one, ClusterIdentity other) {
+            return one.key().equals(other.key()) || count(one) > count(other);
+        }
+
+        String describe() {
+            return endpoints().map(this::describe).collect(Collectors.joining(", "));
+        }
+
+        private String describe(String endpoint) {
+            return endpoint
+                    + " to "
+                    + at(endpoint)
+                            .map(ClusterIdentity::describe)
+                            .orElse("a cluster of an older release");
+        }
+    }
+
     private final ClusterChoice.Protocol protocol;
+    private final List<String> endpoints;
     private final String question;
     private final Predicate<ClusterIdentity> settles;
-    private final List<String> endpoints;
-    private final Map<String, ClusterIdentity> answers = new TreeMap<>();
-    private final CompletableFuture<Map<String, ClusterIdentity>> result =
-            new CompletableFuture<>();
+    private final Map<String, ClusterIdentity> identified = new TreeMap<>();
+    private final Map<String, Unchecked> unchecked = new TreeMap<>();
+    private final CompletableFuture<Votes> result = new CompletableFuture<>();
     private int ended;
 
     /**
      * @param settles whether the other endpoints do not matter once most answer for a cluster
      */
-    Survey(ClusterChoice.Protocol protocol, String question, Predicate<ClusterIdentity> settles) {
+    Survey(
+            ClusterChoice.Protocol protocol,
+            List<String> endpoints,
+            String question,
+            Predicate<ClusterIdentity> settles) {
         this.protocol = protocol;
+        this.endpoints = endpoints.stream().distinct().toList();
         this.question = question;
         this.settles = settles;
-        this.endpoints = protocol.endpoints().stream().distinct().toList();
     }
 
-    /**
-     * Begins with the answer of one endpoint, and completes with the clusters by their endpoints.
-     * Those that are down, or refuse the credentials, are left out.
-     */
-    CompletableFuture<Map<String, ClusterIdentity>> start(String first, ClusterIdentity found) {
+    /** Begins with the answer of one endpoint. */
+    CompletableFuture<Votes> start(String first, ClusterIdentity found) {
         List<String> others = endpoints.stream().filter(other -> !other.equals(first)).toList();
         int count = others.size() + 1;
-        onEnded(first, found, count);
+        onEnded(first, found, null, count);
         for (String endpoint : others) {
             protocol.probe(endpoint, question)
                     .whenComplete(
@@ -50,45 +125,33 @@ final class Survey {
                                             thrown == null
                                                     ? null
                                                     : protocol.failureOf(thrown).cluster(),
+                                            reply,
                                             count));
         }
         return result;
     }
 
-    private void onEnded(String endpoint, @Nullable ClusterIdentity found, int count) {
-        Map<String, ClusterIdentity> all;
+    private void onEnded(
+            String endpoint,
+            @Nullable ClusterIdentity found,
+            @Nullable Unchecked reply,
+            int count) {
+        Votes votes;
         synchronized (this) {
             ended++;
             if (found != null) {
-                answers.put(endpoint, found);
+                identified.put(endpoint, found);
+            } else if (reply != null) {
+                unchecked.put(endpoint, reply);
             }
-            boolean isSettled =
-                    found != null
-                            && settles.test(found)
-                            && 2 * votesFor(found, answers.values()) > count;
-            if (ended < count && !isSettled) {
+            votes = new Votes(new TreeMap<>(identified), new TreeMap<>(unchecked));
+            if (ended < count
+                    && votes.winner(settles)
+                            .filter(best -> 2 * votes.count(best) > count)
+                            .isEmpty()) {
                 return;
             }
-            all = new TreeMap<>(answers);
         }
-        result.complete(all);
-    }
-
-    private static long votesFor(ClusterIdentity cluster, Collection<ClusterIdentity> votes) {
-        return votes.stream().filter(vote -> vote.key().equals(cluster.key())).count();
-    }
-
-    /** The cluster with more votes than any other; empty after a tie. */
-    static Optional<ClusterIdentity> mostFrequent(List<ClusterIdentity> votes) {
-        long most = votes.stream().mapToLong(vote -> votesFor(vote, votes)).max().orElse(0);
-        List<ClusterIdentity> best =
-                votes.stream().filter(vote -> votesFor(vote, votes) == most).toList();
-        return best.size() == most ? best.stream().findFirst() : Optional.empty();
-    }
-
-    static String describe(Map<String, ClusterIdentity> answers) {
-        return answers.entrySet().stream()
-                .map(answer -> answer.getKey() + " to " + answer.getValue().describe())
-                .collect(Collectors.joining(", "));
+        result.complete(votes);
     }
 }

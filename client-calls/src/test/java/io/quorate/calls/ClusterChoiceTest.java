@@ -17,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which cluster serves a client with the endpoints a, b and c, by the nodes' own checks. */
 class ClusterChoiceTest implements ClusterChoice.Protocol {
@@ -34,6 +36,11 @@ class ClusterChoiceTest implements ClusterChoice.Protocol {
     }
 
     private final Map<String, ClusterCheck> nodes = new HashMap<>();
+
+    /** The nodes that know no check. */
+    private final Map<String, ClusterChoice.Unchecked> older = new HashMap<>();
+
+    private List<String> endpoints = List.of("a", "b", "c");
     private final List<String> warnings = new ArrayList<>();
     private long millis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
     private ClusterChoice choice = choiceOf("");
@@ -43,44 +50,56 @@ class ClusterChoiceTest implements ClusterChoice.Protocol {
                 name, this, () -> TimeUnit.MILLISECONDS.toNanos(millis), warnings::add);
     }
 
-    private void put(String name, List<String> ids, long counter, String... endpoints) {
+    private void put(
+            String name, List<String> ids, String origin, long counter, String... endpoints) {
         for (String endpoint : endpoints) {
+            older.remove(endpoint);
             nodes.put(
                     endpoint,
-                    new ClusterCheck(new ClusterId(name), () -> ids, () -> counter, () -> millis));
+                    new ClusterCheck(
+                            new ClusterId(name), () -> ids, origin, () -> counter, () -> millis));
         }
     }
 
     private void found(String name, String history, String... endpoints) {
-        put(name, List.of(history), 1_000_000, endpoints);
+        put(name, List.of(history), "", 1_000_000, endpoints);
     }
 
-    private void restore(String name, String history, String... endpoints) {
+    private void restore(String name, String history, String origin, String... endpoints) {
         millis += 1_000;
-        put(name, List.of(history), new SavedCounter(7, millis).resumeAt(millis), endpoints);
+        put(
+                name,
+                List.of(history),
+                origin,
+                new SavedCounter(7, millis).resumeAt(millis),
+                endpoints);
         millis += 1_000;
     }
 
     private String call(String endpoint) {
         return choice.call(endpoint, true, Long.MAX_VALUE, nanos -> probe(endpoint, choice.get()))
-                .exceptionally(Throwable::getMessage)
+                .handle((reply, thrown) -> thrown == null ? "served" : thrown.getMessage())
                 .join();
     }
 
     @Override
     public List<String> endpoints() {
-        return List.of("a", "b", "c");
+        return endpoints;
     }
 
     @Override
-    public CompletableFuture<String> probe(String endpoint, String expected) {
+    public CompletableFuture<ClusterChoice.Unchecked> probe(String endpoint, String expected) {
+        if (older.containsKey(endpoint)) {
+            return CompletableFuture.completedFuture(older.get(endpoint));
+        }
         ClusterCheck node = nodes.get(endpoint);
         if (node == null) {
             return CompletableFuture.failedFuture(new Refused("down", null));
         }
-        Optional<ClusterIdentity> refusal = node.refusal(expected, true);
+        Optional<ClusterIdentity> refusal =
+                node.refusal(expected, true).flatMap(own -> ClusterIdentity.find(own.toString()));
         return refusal.isEmpty()
-                ? CompletableFuture.completedFuture("served")
+                ? CompletableFuture.completedFuture(new ClusterChoice.Unchecked("", ""))
                 : CompletableFuture.failedFuture(new Refused("refused", refusal.get()));
     }
 
@@ -135,7 +154,7 @@ class ClusterChoiceTest implements ClusterChoice.Protocol {
         assertThat(call("a")).isEqualTo("served");
 
         found("quorate", "other", "a", "b");
-        put("quorate", List.of(), 0, "c");
+        put("quorate", List.of(), "", 0, "c");
 
         assertThat(call("a")).contains("history other");
         assertThat(call("c")).contains("not joined yet");
@@ -146,23 +165,101 @@ class ClusterChoiceTest implements ClusterChoice.Protocol {
         found("quorate", "late", "a");
         assertThat(call("a")).isEqualTo("served");
 
-        put("quorate", List.of("early", "late"), 1, "a", "b");
+        put("quorate", List.of("early", "late"), "", 1, "a", "b");
 
         assertThat(call("b")).isEqualTo("served");
     }
 
     @Test
     void followsARestoreAndNeverReturns() {
-        restore("quorate", "first", "a", "b", "c");
+        restore("quorate", "first", "own", "a", "b", "c");
         assertThat(call("a")).isEqualTo("served");
         Map<String, ClusterCheck> old = Map.copyOf(nodes);
 
         nodes.clear();
-        restore("renamed", "second", "b");
+        restore("renamed", "second", "first", "b", "c");
         assertThat(call("b")).isEqualTo("served");
 
         nodes.putAll(old);
         assertThat(call("a")).startsWith("a belongs to cluster quorate (history first)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'early,own', true",
+        "@shop, true",
+        "parent, true",
+        "staging, false",
+        "@staging, false",
+        "'', false"
+    })
+    void followsOnlyARestoreOfItsOwnLine(String origin, boolean isFollowed) {
+        endpoints = List.of("a");
+        restore("shop", "own", "parent", "a");
+        assertThat(call("a")).isEqualTo("served");
+
+        restore("shop", "new", origin, "a");
+
+        assertThat(call("a")).startsWith(isFollowed ? "served" : "a belongs to");
+    }
+
+    @Test
+    void followsNoCopyAtFewOfItsEndpoints() {
+        found("shop", "own", "a", "b", "c");
+        assertThat(call("a")).isEqualTo("served");
+
+        nodes.clear();
+        restore("staging", "copy", "own", "a");
+        assertThat(call("a")).contains("history copy");
+
+        found("shop", "own", "b");
+        assertThat(call("b")).isEqualTo("served");
+    }
+
+    @Test
+    void followsNoCopyWhileALeaderThatIsNotListedAnswers() {
+        endpoints = List.of("a");
+        found("shop", "own", "a", "b");
+        assertThat(call("b")).isEqualTo("served");
+
+        restore("staging", "copy", "own", "a");
+
+        assertThat(call("a")).contains("history copy");
+    }
+
+    @Test
+    void olderNodesOutvoteAStrangerUntilTheyAreUpgraded() {
+        found("staging", "other", "a");
+        older.put("b", new ClusterChoice.Unchecked("shop/own", "c"));
+        older.put("c", new ClusterChoice.Unchecked("shop/own", "c"));
+        assertThat(call("a")).contains("b to a cluster of an older release");
+        assertThat(call("b")).isEqualTo("served");
+
+        older.remove("c");
+        assertThat(call("a")).contains("different clusters");
+
+        found("shop", "own", "c");
+        assertThat(call("c")).isEqualTo("served");
+        assertThat(choice.get()).isEqualTo("shop/own");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop/own, ''", "'', a"})
+    void olderNodesVoteForTheirUpgradedMember(String key, String leader) {
+        found("shop", "own", "a");
+        older.put("b", new ClusterChoice.Unchecked(key, leader));
+        older.put("c", new ClusterChoice.Unchecked(key, leader));
+
+        assertThat(call("a")).isEqualTo("served");
+        assertThat(choice.get()).isEqualTo("shop/own");
+    }
+
+    @Test
+    void nodesThatHaveNotJoinedHaveNoVote() {
+        found("shop", "own", "a");
+        put("shop", List.of(), "", 0, "b", "c");
+
+        assertThat(call("a")).isEqualTo("served");
     }
 
     @Test
@@ -170,7 +267,7 @@ class ClusterChoiceTest implements ClusterChoice.Protocol {
         found("quorate", "own", "a", "b", "c");
         assertThat(call("a")).isEqualTo("served");
 
-        restore("quorate", "copy", "a", "b");
+        restore("quorate", "copy", "own", "a", "b");
 
         assertThat(call("a")).contains("history copy");
         assertThat(call("c")).isEqualTo("served");
@@ -180,7 +277,7 @@ class ClusterChoiceTest implements ClusterChoice.Protocol {
     void followsNoCopyThatRanBesideItsCluster() {
         found("quorate", "own", "a");
         assertThat(call("a")).isEqualTo("served");
-        restore("quorate", "copy", "b");
+        restore("quorate", "copy", "own", "b", "c");
         assertThat(call("a")).isEqualTo("served");
 
         nodes.remove("a");
@@ -194,7 +291,7 @@ class ClusterChoiceTest implements ClusterChoice.Protocol {
         found("shop", "own", "a");
         assertThat(call("a")).isEqualTo("served");
 
-        restore("staging", "copy", "a");
+        restore("staging", "copy", "own", "a", "b");
 
         assertThat(call("a")).contains("cluster staging");
     }

@@ -411,7 +411,8 @@ class BackupTest {
                         timeMillis,
                         old.version(),
                         true,
-                        old.group());
+                        old.group(),
+                        old.history());
         Path copy = directory.resolve("moved.backup");
         try (InputStream in = backup.state(done -> {});
                 StagedFile staged = new StagedFile(copy)) {

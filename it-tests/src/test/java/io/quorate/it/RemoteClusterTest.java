@@ -3,12 +3,14 @@ package io.quorate.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Codec;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Positioned;
 import io.quorate.api.Replica;
+import io.quorate.api.ReplicaNode;
 import io.quorate.api.support.OpenParts;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteClientBuilder;
@@ -42,6 +44,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RemoteClusterTest {
 
     private static final Duration PATIENT = Duration.ofSeconds(60);
+
+    /** For a client that must give up. It includes the first connection on a busy machine. */
+    private static final Duration BRIEF = Duration.ofSeconds(8);
 
     private final OpenParts parts = new OpenParts();
     private final List<String> addresses = new ArrayList<>();
@@ -94,6 +99,10 @@ class RemoteClusterTest {
         return RemoteClient.builder(addresses.subList(0, 2)).timeout(PATIENT);
     }
 
+    private RemoteClientBuilder atFirst() {
+        return RemoteClient.builder(addresses.subList(0, 1));
+    }
+
     private RemoteGroup<String, Long> connect(RemoteClientBuilder builder) {
         return parts.add(builder.connect()).typed(Codec.STRING, Codec.LONG);
     }
@@ -126,8 +135,7 @@ class RemoteClusterTest {
     @Test
     void findsItsClusterByNameAndNamesAnother() throws Exception {
         start("other", "staging", 0, Map.of());
-        RemoteGroup<String, Long> lost =
-                connect(builder().cluster("shop").timeout(Duration.ofSeconds(3)));
+        RemoteGroup<String, Long> lost = connect(builder().cluster("shop").timeout(BRIEF));
         assertThatThrownBy(() -> join(lost.submit("a")))
                 .hasStackTraceContaining(addresses.get(0) + " belongs to cluster staging");
 
@@ -137,10 +145,56 @@ class RemoteClusterTest {
         assertThat(join(connect(builder().cluster("staging")).submit("a"))).isEqualTo(1);
     }
 
+    private ReplicaNode startNode(String data, int port) throws InterruptedException {
+        List<Member> members = Member.voters(addresses.get(data.equals("other") ? 2 : 3));
+        ReplicaNode node =
+                parts.add(
+                        ReplicaNode.builder(NodeId.of(1), members, folder.resolve(data))
+                                .engine("raft")
+                                .transport("thrift")
+                                .clientPort(addresses.get(port), Map.of())
+                                .start());
+        node.add(7, members, new RemoteCounter(0)).awaitLeader(PATIENT);
+        return node;
+    }
+
+    @Test
+    void passesOverANodeWithManyGroupsThatHasTakenItsAddress() throws Exception {
+        ReplicaNode own = startNode("own", 0);
+        RemoteGroup<String, Long> group =
+                parts.add(builder().connect()).typed(7, Codec.STRING, Codec.LONG);
+        join(group.submit("a"));
+
+        own.close();
+        startNode("other", 0);
+        startNode("own", 1);
+
+        assertThat(join(group.query(RemoteCounter.COUNT, null))).isEqualTo(1);
+        assertThat(join(group.submit("b"))).isEqualTo(2);
+    }
+
+    @Test
+    void followsNoRestoreOfANamesake() throws Exception {
+        Replica other = start("other", "quorate", 1, Map.of());
+        join(other.submit(Bytes.utf8("a")));
+        join(other.admin().backup(folder.resolve("backup")));
+        other.close();
+        Replica own = start("own", "quorate", 0, Map.of());
+        RemoteGroup<String, Long> group = connect(atFirst().timeout(BRIEF));
+        join(group.submit("a"));
+        own.close();
+
+        Backups.restore(folder.resolve("backup"), folder.resolve("restored"));
+        join(start("restored", "quorate", 0, Map.of()).submit(Bytes.utf8("b")));
+
+        assertThatThrownBy(() -> join(group.query(RemoteCounter.COUNT, null)))
+                .hasStackTraceContaining(addresses.get(0) + " belongs to cluster quorate");
+    }
+
     @Test
     void followsItsGroupThroughARestore() throws Exception {
         Replica own = start("own", "quorate", 0, Map.of());
-        RemoteGroup<String, Long> group = connect(builder());
+        RemoteGroup<String, Long> group = connect(atFirst().timeout(PATIENT));
         join(group.submit("a"));
         join(own.admin().backup(folder.resolve("backup")));
         join(group.submit("lost"));

@@ -22,11 +22,13 @@ import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.SetAside;
 import io.quorate.runtime.backup.StagedFile;
 import io.quorate.runtime.generation.FirstStorage;
+import io.quorate.runtime.history.RestoredFrom;
 import io.quorate.server.catalog.CatalogInBackup;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.config.Part;
+import io.quorate.server.config.StandaloneIdentity;
 import io.quorate.server.namespace.UploadedBackups;
 import io.quorate.server.node.Node;
 import java.io.BufferedInputStream;
@@ -235,6 +237,9 @@ public final class Restoration {
             }
             writeNamespaces();
             DurableFiles.move(staged, published);
+            if (isStandalone()) {
+                StandaloneIdentity.create(target, backup.info().origin());
+            }
             return published;
         } catch (IOException | RuntimeException e) {
             if (hasUnfinishedNamespaces()) {
@@ -321,6 +326,7 @@ public final class Restoration {
         try (Storage opened = storage().open(context)) {
             new FirstStorage(Node.GROUP, position, beginning)
                     .writeTo(opened, out -> writeState(out, progress));
+            RestoredFrom.write(opened, Node.GROUP, backup.info().origin());
         }
     }
 

@@ -85,7 +85,7 @@ public final class ServerBackups {
         try (BackupSource source =
                 BackupSource.ofFile(origin, state.engine(), state.position(), state.file())) {
             return new Salvage(
-                    BackupWriter.save(source, target),
+                    BackupWriter.save(source.withHistory(state.historyIds()), target),
                     state.applied(),
                     state.timeMillis(),
                     state.nodes());

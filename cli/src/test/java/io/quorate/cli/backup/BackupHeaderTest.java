@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class BackupHeaderTest {
 
     private static final BackupInfo INFO =
-            new BackupInfo("shop", 300, "raft", 1L << 45, 128, Long.MAX_VALUE, "0.3.0", false, 0);
+            new BackupInfo(
+                    "shop", 300, "raft", 1L << 45, 128, Long.MAX_VALUE, "0.3.0", false, 0, "");
 
     private static final BackupHeader HEADER =
             BackupHeader.newBuilder()
@@ -35,7 +36,8 @@ class BackupHeaderTest {
 
     @Test
     void anApplicationsHeaderPassesThroughTheMessage() throws IOException {
-        BackupInfo info = new BackupInfo("shop", 1, "paxos", 9, 0, 5, "0.4.0", true, 65_535);
+        BackupInfo info =
+                new BackupInfo("shop", 1, "paxos", 9, 0, 5, "0.4.0", true, 65_535, "one,two");
         assertThat(BackupInfo.decode(BackupHeader.parseFrom(info.encode()).toByteArray()))
                 .isEqualTo(info);
     }

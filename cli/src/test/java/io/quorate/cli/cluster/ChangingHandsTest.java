@@ -4,18 +4,24 @@ import static io.quorate.cli.cluster.FolderCluster.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.admin.access.TokenText;
+import io.quorate.admin.access.UsersText;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
+import io.quorate.api.support.PrivateFiles;
 import io.quorate.cli.Cli;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvWatch;
+import io.quorate.kv.protocol.KvToken;
 import io.quorate.server.node.TestNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,8 +37,18 @@ class ChangingHandsTest {
     @TempDir Path directory;
 
     private TestNodes cluster(String name, int count) throws IOException {
-        return TestNodes.ledByFirst(
-                Files.createDirectory(directory.resolve(name)), count, "server.admin=local");
+        TestNodes nodes =
+                TestNodes.ledByFirst(
+                        Files.createDirectory(directory.resolve(name)),
+                        count,
+                        "server.admin=local");
+        // The mock engine leads before its nodes have a history.
+        for (int id = 1; id <= count; id++) {
+            try (KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(id))))) {
+                TestNodes.await(() -> !client.status(false).join().getHistory().isEmpty());
+            }
+        }
+        return nodes;
     }
 
     private static String keysAt(String endpoint) {
@@ -59,6 +75,39 @@ class ChangingHandsTest {
                 }
             }
             assertThat(keysAt(other.address(1))).isEmpty();
+        }
+    }
+
+    private TestNodes clusterFor(String name, KvToken token) throws IOException {
+        KvToken ofNodes = KvToken.of(TokenText.make("node"));
+        Path users =
+                Files.write(
+                        directory.resolve(name + ".users"),
+                        List.of(
+                                UsersText.line(token.secret(), Role.WRITE, Optional.empty()),
+                                UsersText.line(ofNodes.secret(), Role.NODE, Optional.empty())));
+        Path file = directory.resolve(name + ".token");
+        PrivateFiles.createFile(file);
+        Files.writeString(file, ofNodes.secret());
+        return TestNodes.replicated(
+                Files.createDirectory(directory.resolve(name)),
+                1,
+                "server.users=" + users,
+                "server.node_token_file=" + file);
+    }
+
+    @Test
+    void theClientPassesOverAFirstEndpointThatRefusesItsToken() throws IOException {
+        KvToken token = KvToken.of(TokenText.make("web"));
+        try (TestNodes own = clusterFor("own", token);
+                TestNodes other = clusterFor("other", KvToken.of(TokenText.make("web")));
+                KvClient client =
+                        KvClient.create(
+                                TestNodes.patient(List.of(other.address(1), own.address(1)))
+                                        .showing(token))) {
+            client.put("default", KEY, KEY).join();
+
+            assertThat(client.get("default", KEY, ReadMode.LINEARIZABLE).join()).contains(KEY);
         }
     }
 
@@ -116,7 +165,15 @@ class ChangingHandsTest {
                 cluster.wipe(1);
                 Path config = cluster.folder().config();
                 Files.writeString(config, Files.readString(config).replace("\"one\"", "\"two\""));
-                succeeded(Cli.run("cluster", "restore", backup, "--config", config.toString()));
+                succeeded(
+                        Cli.run(
+                                "cluster",
+                                "restore",
+                                backup,
+                                "--config",
+                                config.toString(),
+                                "--without",
+                                "shop"));
                 cluster.start(1);
                 assertThat(client.get("default", KEY, ReadMode.LINEARIZABLE).join()).contains(KEY);
             }

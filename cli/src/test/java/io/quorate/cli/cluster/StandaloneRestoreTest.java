@@ -2,11 +2,17 @@ package io.quorate.cli.cluster;
 
 import static io.quorate.cli.cluster.FolderCluster.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
+import io.quorate.api.ReadMode;
 import io.quorate.cli.Cli;
 import io.quorate.cli.backup.Restoration;
 import io.quorate.cli.local.Folders;
+import io.quorate.kv.client.KvClient;
+import io.quorate.kv.client.KvClientConfig;
+import io.quorate.process.UnusedPorts;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
@@ -14,6 +20,7 @@ import io.quorate.server.node.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -60,6 +67,46 @@ class StandaloneRestoreTest {
 
     private static long put(Node node, String value) {
         return ((Number) kv(node, "put", "key", value, "--json").json().get("version")).longValue();
+    }
+
+    @Test
+    void aClientStaysWithItsFolderAndFollowsItsRestore() throws IOException {
+        String address = "127.0.0.1:" + UnusedPorts.find(1).get(0);
+        NodeConfig own = configAt(address, "data");
+        Bytes key = Bytes.utf8("key");
+        try (KvClient client =
+                KvClient.create(
+                        new KvClientConfig(List.of(address), Duration.ofSeconds(5), true))) {
+            for (int start = 0; start < 2; start++) {
+                try (Node node = Node.start(own)) {
+                    put(node, "saved");
+                    assertThat(client.get("default", key, ReadMode.LINEARIZABLE).join())
+                            .isPresent();
+                }
+            }
+            try (Node node = Node.start(configAt(address, "other"))) {
+                put(node, "other");
+                assertThatThrownBy(() -> client.get("default", key, ReadMode.LINEARIZABLE).join())
+                        .hasMessageContaining(address + " belongs to cluster");
+            }
+
+            succeeded(cluster("salvage", "--node", "1"));
+            Folders.remove(own.dataDirectory());
+            succeeded(cluster("restore", "--node", "1"));
+            try (Node node = Node.start(own)) {
+                put(node, "new");
+                assertThat(client.get("default", key, ReadMode.LINEARIZABLE).join())
+                        .contains(Bytes.utf8("new"));
+            }
+        }
+    }
+
+    private NodeConfig configAt(String address, String data) {
+        List<String> sets =
+                List.of("server.listen=" + address, "server.data_dir=" + directory.resolve(data));
+        return NodeConfigs.of(
+                new ConfigReader().read(directory.resolve("quorate.toml"), Map.of(), sets),
+                NodeId.of(1));
     }
 
     @Test

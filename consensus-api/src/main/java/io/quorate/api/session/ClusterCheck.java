@@ -19,8 +19,12 @@ public final class ClusterCheck {
 
     public static final String ASK = "?";
 
+    /** As {@link #ASK}, but a node that has not joined its cluster refuses the call too. */
+    public static final String PROBE = ASK + ASK;
+
     private final String name;
     private final Supplier<List<String>> ids;
+    private final String origin;
     private final LongSupplier counter;
     private final LongSupplier wallMillis;
 
@@ -30,15 +34,18 @@ public final class ClusterCheck {
     /**
      * @param ids the present ID of the node's history, and then its others; none while the node has
      *     no history. It must not block, and must never lose an ID
+     * @param origin see {@link ClusterIdentity#origin}
      * @param counter see {@link ClusterIdentity#counter}
      */
     public ClusterCheck(
             ClusterId cluster,
             Supplier<List<String>> ids,
+            String origin,
             LongSupplier counter,
             LongSupplier wallMillis) {
         this.name = cluster.name();
         this.ids = ids;
+        this.origin = origin;
         this.counter = counter;
         this.wallMillis = wallMillis;
     }
@@ -55,12 +62,14 @@ public final class ClusterCheck {
             return Optional.empty();
         }
         boolean asks = expected.endsWith(ASK);
-        String[] parts = expected.substring(0, expected.length() - (asks ? 1 : 0)).split("/", 2);
+        String[] parts =
+                (asks ? expected.substring(0, expected.indexOf(ASK)) : expected).split("/", 2);
         String history = parts.length == 2 ? parts[1] : "";
         boolean hasName = parts[0].isEmpty() || parts[0].equals(name);
         List<String> own = ids.get();
         if (own.isEmpty()) {
-            return hasName && (history.isEmpty() || !isAboutData) ? Optional.empty() : identity("");
+            boolean fits = hasName && (history.isEmpty() || !isAboutData);
+            return fits && !expected.endsWith(PROBE) ? Optional.empty() : identity("");
         }
         boolean hasHistory = own.contains(history);
         if (asks || !hasName || !(hasHistory || history.isEmpty())) {
@@ -74,7 +83,8 @@ public final class ClusterCheck {
 
     private Optional<ClusterIdentity> identity(String history) {
         return Optional.of(
-                new ClusterIdentity(name, history, counter.getAsLong(), wallMillis.getAsLong()));
+                new ClusterIdentity(
+                        name, history, counter.getAsLong(), wallMillis.getAsLong(), origin));
     }
 
     /** The message of a refusal. */

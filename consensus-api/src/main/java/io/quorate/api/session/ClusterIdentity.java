@@ -1,6 +1,7 @@
 package io.quorate.api.session;
 
 import io.quorate.api.SavedCounter;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,13 +14,17 @@ import java.util.regex.Pattern;
  * @param counter the newest position or version, which a restore raises as {@link SavedCounter}
  *     says
  * @param clockMillis the Unix time at the node
+ * @param origin what the cluster was restored from, separated by commas: the IDs of the saved
+ *     history, or else {@link #originNamed the saved name}. Empty if the node knows of no restore
  * @hidden
  */
-public record ClusterIdentity(String name, String history, long counter, long clockMillis) {
+public record ClusterIdentity(
+        String name, String history, long counter, long clockMillis, String origin) {
 
     /** Later releases may append further parts. */
     private static final Pattern TEXT =
-            Pattern.compile("([\\w.-]{1,64})/([\\w-]{0,128})/(\\d{1,18})/(\\d{1,15})(/.*)?");
+            Pattern.compile(
+                    "([\\w.-]{1,64})/([\\w-]{0,128})/(\\d{1,18})/(\\d{1,15})(?:/|$)([^/]*).*");
 
     /** Reads the text of {@link #toString}; empty for any other. */
     public static Optional<ClusterIdentity> find(String text) {
@@ -32,7 +37,18 @@ public record ClusterIdentity(String name, String history, long counter, long cl
                         parts.group(1),
                         parts.group(2),
                         Long.parseLong(parts.group(3)),
-                        Long.parseLong(parts.group(4))));
+                        Long.parseLong(parts.group(4)),
+                        parts.group(5)));
+    }
+
+    /** The origin of a cluster whose backup records only this name. */
+    public static String originNamed(String name) {
+        return "@" + name;
+    }
+
+    /** The parts of the {@link #origin}. */
+    public List<String> origins() {
+        return origin.isEmpty() ? List.of() : List.of(origin.split(",", -1));
     }
 
     /** What a call names that only this cluster may serve. */
@@ -54,6 +70,6 @@ public record ClusterIdentity(String name, String history, long counter, long cl
 
     @Override
     public String toString() {
-        return key() + "/" + counter + "/" + clockMillis;
+        return key() + "/" + counter + "/" + clockMillis + (origin.isEmpty() ? "" : "/" + origin);
     }
 }

@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Rebuilds the state at a point: the newest intact snapshot before it, and the log from there. */
 public final class StateRestore {
@@ -48,9 +50,12 @@ public final class StateRestore {
                     timeMillis,
                     info.version(),
                     info.isApplication(),
-                    info.group());
+                    info.group(),
+                    info.history());
         }
     }
+
+    private static final Pattern HISTORY_ID = Pattern.compile("[0-9a-f-]{36}");
 
     private final ArchiveReader reader;
     private final RestorePoint point;
@@ -117,13 +122,22 @@ public final class StateRestore {
                         snapshot.origin(), snapshot.engine(), result.position(), content)) {
             BackupWriter.save(
                     new BackupSource(
-                            result.describe(source.info()),
-                            source.crc32c(),
-                            source.state(),
-                            source.resource()),
+                                    result.describe(source.info()),
+                                    source.crc32c(),
+                                    source.state(),
+                                    source.resource())
+                            .withHistory(historyIds(snapshot)),
                     file);
         }
         Files.delete(content);
+    }
+
+    /** An archive's name begins with an ID of its history, which a standalone server lacks. */
+    private List<String> historyIds(SnapshotIndex snapshot) {
+        Matcher id = HISTORY_ID.matcher(reader.archive().id().history());
+        return id.lookingAt() && !snapshot.engine().equals("standalone")
+                ? List.of(id.group())
+                : List.of();
     }
 
     /**

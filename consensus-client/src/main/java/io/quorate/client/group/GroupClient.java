@@ -51,7 +51,7 @@ public final class GroupClient {
         ClusterChoice choice =
                 new ClusterChoice(
                         cluster,
-                        new PortProbes(host, routes, group, timeout, nameOfOthers),
+                        new PortProbes(host, routes, seeds, group, timeout, nameOfOthers),
                         host::nanoTime,
                         warning -> host.runCallback(() -> ClusterChoice.log(warning)));
         this.atLeader = new PortCalls(host, routes, choice, timeout);

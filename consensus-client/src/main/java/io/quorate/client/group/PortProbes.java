@@ -4,6 +4,7 @@ import io.quorate.api.session.CallerFailure;
 import io.quorate.calls.ClusterChoice;
 import io.quorate.calls.Failure;
 import io.quorate.calls.Routes;
+import io.quorate.group.v1.MemberAddress;
 import io.quorate.group.v1.MembersReply;
 import io.quorate.group.v1.MembersRequest;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
 record PortProbes(
         ClientHost host,
         Routes<PortNode> routes,
+        List<String> listed,
         OptionalInt group,
         Duration timeout,
         Supplier<String> nameOfOthers)
@@ -32,7 +34,7 @@ record PortProbes(
     }
 
     @Override
-    public CompletableFuture<?> probe(String endpoint, String expected) {
+    public CompletableFuture<ClusterChoice.Unchecked> probe(String endpoint, String expected) {
         MembersRequest.Builder request = MembersRequest.newBuilder().setCluster(expected);
         group.ifPresent(request::setGroup);
         CompletableFuture<MembersReply> reply =
@@ -40,7 +42,15 @@ record PortProbes(
         host.after(
                 ClusterChoice.probeNanos(timeout),
                 () -> reply.completeExceptionally(NoAnswer.silent(endpoint)));
-        return reply;
+        return reply.thenApply(members -> new ClusterChoice.Unchecked("", leaderIn(members)));
+    }
+
+    private static String leaderIn(MembersReply reply) {
+        return reply.getMembersList().stream()
+                .filter(member -> member.getNode() == reply.getLeader())
+                .map(MemberAddress::getAddress)
+                .findFirst()
+                .orElse("");
     }
 
     @Override

@@ -104,6 +104,7 @@ class FeedReaderTest {
                                         new PortProbes(
                                                 host,
                                                 routes,
+                                                routes.endpoints(),
                                                 OptionalInt.empty(),
                                                 TIMEOUT,
                                                 () -> ""),

@@ -1,11 +1,13 @@
 package io.quorate.runtime.backup;
 
+import io.quorate.api.session.ClusterIdentity;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -20,6 +22,7 @@ import java.util.Objects;
  * @param version the release that wrote it
  * @param isApplication whether the state is an application's, and not the key-value server's
  * @param group the group's number on a node with many groups; otherwise 0
+ * @param history IDs of the saved cluster's history, separated by commas; empty if unknown
  */
 public record BackupInfo(
         String cluster,
@@ -30,7 +33,11 @@ public record BackupInfo(
         long timeMillis,
         String version,
         boolean isApplication,
-        int group) {
+        int group,
+        String history) {
+
+    /** Clients know a history by one of its first IDs, and a refusal has little room. */
+    private static final int IDS_MAX = 8;
 
     private static final String RELEASE =
             Objects.requireNonNullElse(
@@ -53,7 +60,27 @@ public record BackupInfo(
                 System.currentTimeMillis(),
                 RELEASE,
                 origin.isApplication(),
-                origin.group());
+                origin.group(),
+                "");
+    }
+
+    BackupInfo withHistory(List<String> ids) {
+        return new BackupInfo(
+                cluster,
+                node,
+                engine,
+                position,
+                size,
+                timeMillis,
+                version,
+                isApplication,
+                group,
+                String.join(",", ids.subList(0, Math.min(IDS_MAX, ids.size()))));
+    }
+
+    /** The {@link ClusterIdentity#origin} of a cluster that begins with this backup. */
+    public String origin() {
+        return history.isEmpty() ? ClusterIdentity.originNamed(cluster) : history;
     }
 
     /** The bytes of the message. */
@@ -68,6 +95,9 @@ public record BackupInfo(
         writeText(out, 7, version);
         writeNumber(out, 8, isApplication ? 1 : 0);
         writeNumber(out, 9, group);
+        if (!history.isEmpty()) {
+            writeText(out, 10, history);
+        }
         return out.toByteArray();
     }
 
@@ -124,7 +154,8 @@ public record BackupInfo(
                 numbers.getOrDefault(6L, 0L),
                 texts.getOrDefault(7L, ""),
                 numbers.getOrDefault(8L, 0L) != 0,
-                numbers.getOrDefault(9L, 0L).intValue());
+                numbers.getOrDefault(9L, 0L).intValue(),
+                texts.getOrDefault(10L, ""));
     }
 
     private static String readText(ByteBuffer in) {

@@ -15,6 +15,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
@@ -138,6 +139,11 @@ public record BackupSource(BackupInfo info, int crc32c, Content state, Closeable
                     return position;
                 },
                 bytes);
+    }
+
+    /** This backup with the IDs of the saved history. The result takes over closing it. */
+    public BackupSource withHistory(List<String> ids) {
+        return new BackupSource(info.withHistory(ids), crc32c, state, resource);
     }
 
     @Override

@@ -51,6 +51,7 @@ public final class BackupTaker {
     }
 
     private final BackupOrigin origin;
+    private final Supplier<List<String>> historyIds;
     private final Path folder;
     private final ConsensusEngine engine;
     private final Generations generations;
@@ -62,6 +63,7 @@ public final class BackupTaker {
 
     private BackupTaker(
             BackupOrigin origin,
+            Supplier<List<String>> historyIds,
             Path folder,
             ConsensusEngine engine,
             Generations generations,
@@ -70,6 +72,7 @@ public final class BackupTaker {
             Capture capture) {
         this.applied = applied;
         this.origin = origin;
+        this.historyIds = historyIds;
         this.folder = folder;
         this.engine = engine;
         this.generations = generations;
@@ -86,6 +89,7 @@ public final class BackupTaker {
      */
     public static BackupTaker ofServer(
             BackupOrigin origin,
+            Supplier<List<String>> historyIds,
             Path folder,
             ConsensusEngine engine,
             Generations generations,
@@ -93,7 +97,14 @@ public final class BackupTaker {
             LongSupplier applied,
             Supplier<StateSnapshot> view) {
         return new BackupTaker(
-                origin, folder, engine, generations, read, applied, (position, job) -> view.get());
+                origin,
+                historyIds,
+                folder,
+                engine,
+                generations,
+                read,
+                applied,
+                (position, job) -> view.get());
     }
 
     /**
@@ -105,12 +116,14 @@ public final class BackupTaker {
      */
     public static BackupTaker ofApplication(
             EngineContext context,
+            Supplier<List<String>> historyIds,
             Path folder,
             SwitchableEngine engine,
             Function<ReadMode, CompletionStage<ReadResult>> reads,
             LongSupplier applied) {
         return new BackupTaker(
                 new BackupOrigin(context.cluster(), context.self(), true, context.group()),
+                historyIds,
                 folder,
                 engine,
                 engine,
@@ -152,7 +165,8 @@ public final class BackupTaker {
     BackupInfo take(boolean local, Path scratch, BackupJob job, Receiver receiver)
             throws IOException, InterruptedException {
         jobs.add(job);
-        try (BackupSource source = prepare(awaitRequired(local, job), scratch, job)) {
+        try (BackupSource source =
+                prepare(awaitRequired(local, job), scratch, job).withHistory(historyIds.get())) {
             return job.progress()
                     .during(
                             "delivers the backup",

@@ -6,6 +6,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.Storage;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.runtime.generation.RestoredGeneration;
+import io.quorate.runtime.history.RestoredFrom;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -140,6 +141,7 @@ public record StagedBackup(Path folder, int group) {
                     DurableFiles.move(staged(), adopting());
                 }
                 first.writeTo(storage, group, backup.info().position(), state::transferTo);
+                RestoredFrom.write(storage, group, backup.info().origin());
             }
             DurableFiles.delete(adopting());
         } catch (IOException e) {

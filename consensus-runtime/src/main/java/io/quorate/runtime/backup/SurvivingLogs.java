@@ -11,7 +11,10 @@ import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.Survivors;
+import io.quorate.runtime.history.HistoryStore;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -102,6 +105,15 @@ public final class SurvivingLogs implements AutoCloseable {
                                 warnings.accept(
                                         "node " + node + " is left out: it has lost its data"));
         return survivors;
+    }
+
+    /** The IDs of the history in the logs that {@code survivors} uses. */
+    public List<String> historyIds(Survivors survivors) {
+        return survivors.nodes().stream()
+                .map(node -> Objects.requireNonNull(logs.get(node)).storage())
+                .flatMap(storage -> HistoryStore.idsIn(storage).stream())
+                .distinct()
+                .toList();
     }
 
     /** Whether the node has a log, which {@code survivors} does not use. */

@@ -35,6 +35,7 @@ import io.quorate.runtime.generation.Generations;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.history.RestoredFrom;
 import io.quorate.runtime.host.CallbackThreads;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.MemoryBudget;
@@ -149,11 +150,12 @@ public final class Group implements AutoCloseable {
         Polls polls = parts.add(new Polls(lanes, Duration.ofMillis(100), Integer.MAX_VALUE));
         this.leader = new LeaderOperations(engine, generations, polls, plan.addressProblem);
         this.operations = new ForwardedOperations(engine, leader, calls, polls);
-        this.backups = newBackupTaker();
+        this.backups = newBackupTaker(plan);
         this.clusterCheck =
                 new ClusterCheck(
                         context.cluster(),
                         plan.clusterIds,
+                        RestoredFrom.read(context.storage()::note, context.group()),
                         () -> digests.map(Digests::position).orElse(0L),
                         plan.wallMillis);
         this.admin = new Administration(this, polls, backupThreads);
@@ -190,12 +192,13 @@ public final class Group implements AutoCloseable {
                         own, engines, learner, () -> sessions.get().proposeBlankFor(learner));
     }
 
-    private Optional<BackupTaker> newBackupTaker() {
+    private Optional<BackupTaker> newBackupTaker(GroupBuilder plan) {
         return switchable.isPresent() && sessions.isPresent()
                 ? backupFolder.map(
                         folder ->
                                 BackupTaker.ofApplication(
                                         context,
+                                        plan.clusterIds,
                                         folder,
                                         switchable.get(),
                                         sessions.orElseThrow()::read,

@@ -213,6 +213,11 @@ public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
         return store.history().filter(history -> !history.hasId(id)).isPresent();
     }
 
+    /** Reads the {@link RestoredFrom} record of the node's storage. */
+    public String restoredFrom() {
+        return store.restoredFrom();
+    }
+
     /** Whether {@code id} names this node's history. */
     public boolean belongsTo(String id) {
         return store.history().filter(history -> history.hasId(id)).isPresent();

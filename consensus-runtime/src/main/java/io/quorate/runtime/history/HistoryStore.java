@@ -157,6 +157,11 @@ public final class HistoryStore {
         return HistoryRecord.read(storage::note).history().map(history -> history.id().toString());
     }
 
+    /** All IDs of the history in a storage; none if it has no history. */
+    public static List<String> idsIn(Storage storage) {
+        return HistoryRecord.read(storage::note).history().map(History::ids).orElse(List.of());
+    }
+
     /** Lets a new storage join only the history with this ID, whose state it is given. */
     public static void reserveFor(String id, Storage storage) {
         storage.putNote(HistoryRecord.KEY, HistoryRecord.read(storage::note).awaiting(id).encode());
@@ -211,6 +216,10 @@ public final class HistoryStore {
     public Optional<String> id() {
         HistoryRecord present = record;
         return present.history().map(own -> own.id().toString()).or(present::awaited);
+    }
+
+    String restoredFrom() {
+        return RestoredFrom.read(notes, 0);
     }
 
     NodeStorage self() {

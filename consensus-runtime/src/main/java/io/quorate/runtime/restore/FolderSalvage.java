@@ -64,7 +64,8 @@ final class FolderSalvage {
             SalvageReplay.Reached reached =
                     new SalvageReplay(survivors, state, List.of(), Map.of(), warnings).upTo(point);
             try (BackupSource source = state.finish(origin, survivors.engine().orElseThrow())) {
-                BackupInfo info = BackupWriter.save(source, target);
+                BackupInfo info =
+                        BackupWriter.save(source.withHistory(logs.historyIds(survivors)), target);
                 return new Salvage(
                         info,
                         Math.min(info.position(), reached.decided()),

@@ -35,7 +35,7 @@ class BackupBundleTest {
             BackupBundle.Writer bundle = new BackupBundle.Writer(staged, namespaces.length > 1);
             for (String name : namespaces) {
                 BackupInfo info =
-                        new BackupInfo("c", 1, "raft", name.length(), 0, 9, "v", false, 0);
+                        new BackupInfo("c", 1, "raft", name.length(), 0, 9, "v", false, 0, "");
                 new BackupWriter(bundle.next(name), info).finish(0);
                 assertThat(file).doesNotExist();
             }

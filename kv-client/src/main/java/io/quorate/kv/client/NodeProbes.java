@@ -6,7 +6,7 @@ import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvSecurity;
-import io.quorate.kv.v1.PingRequest;
+import io.quorate.kv.v1.StatusRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -21,15 +21,19 @@ record NodeProbes(KvClientConfig config, BiFunction<String, KvSecurity, KvConnec
     }
 
     @Override
-    public CompletableFuture<?> probe(String endpoint, String expected) {
+    public CompletableFuture<ClusterChoice.Unchecked> probe(String endpoint, String expected) {
         KvConnection connection =
                 connector.apply(endpoint, config.security().forwarding().naming(() -> expected));
         return connection
                 .call(
-                        KvMethod.PING,
-                        PingRequest.getDefaultInstance(),
+                        KvMethod.STATUS,
+                        StatusRequest.getDefaultInstance(),
                         ClusterChoice.probeNanos(config.timeout()))
-                .whenComplete((reply, failure) -> connection.close());
+                .whenComplete((reply, failure) -> connection.close())
+                .thenApply(
+                        status ->
+                                new ClusterChoice.Unchecked(
+                                        status.getCluster() + "/" + status.getHistory(), ""));
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.quorate.server.group.KvGroup;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Sends backups of this node's state, in a cluster or standalone. */
 public final class Backups {
@@ -35,6 +36,7 @@ public final class Backups {
 
     public Backups(
             NodeConfig config,
+            Supplier<List<String>> historyIds,
             Consensus consensus,
             VersionedStore store,
             KvGroup group,
@@ -45,6 +47,7 @@ public final class Backups {
         this.taker =
                 BackupTaker.ofServer(
                         BackupOrigin.ofServer(config.cluster(), config.self()),
+                        historyIds,
                         config.dataDirectory(),
                         consensus.engine(),
                         consensus.generations(),

@@ -22,6 +22,7 @@ import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.config.Part;
+import io.quorate.server.config.StandaloneIdentity;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -53,6 +54,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeMillis the Unix time of its last command
  * @param engine the engine that served the cluster last
  * @param nodes the nodes whose files were read
+ * @param historyIds the IDs of their history, as far as the files tell them
  */
 public record SalvagedState(
         Path file,
@@ -60,7 +62,8 @@ public record SalvagedState(
         long position,
         OptionalLong timeMillis,
         String engine,
-        List<NodeId> nodes) {
+        List<NodeId> nodes,
+        List<String> historyIds) {
 
     /**
      * Builds the state without changing the files of any node.
@@ -106,7 +109,8 @@ public record SalvagedState(
                     position,
                     OptionalLong.empty(),
                     config.engine(),
-                    List.of(config.self()));
+                    List.of(config.self()),
+                    StandaloneIdentity.read(config.dataDirectory()).ids());
         }
     }
 
@@ -189,7 +193,8 @@ public record SalvagedState(
                     write(state.view(), file),
                     reached.timeMillis(),
                     survivors.engine().orElse(first.engine()),
-                    List.copyOf(nodes));
+                    List.copyOf(nodes),
+                    logs.historyIds(survivors));
         }
     }
 

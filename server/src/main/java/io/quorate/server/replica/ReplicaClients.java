@@ -2,6 +2,7 @@ package io.quorate.server.replica;
 
 import io.quorate.api.ReadMode;
 import io.quorate.api.session.ClusterCheck;
+import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.server.access.CallAudit;
@@ -10,6 +11,8 @@ import io.quorate.server.admin.AdminService;
 import io.quorate.server.admin.Backups;
 import io.quorate.server.admin.StateSender;
 import io.quorate.server.audit.NodeAudit;
+import io.quorate.server.config.NodeConfig;
+import io.quorate.server.config.StandaloneIdentity;
 import io.quorate.server.frontend.CallPaths;
 import io.quorate.server.frontend.FrontEndOpener;
 import io.quorate.server.frontend.FrontEnds;
@@ -22,14 +25,20 @@ import io.quorate.server.lifecycle.Services;
 import io.quorate.server.program.NewcomerCheck;
 import io.quorate.server.users.NodeAccess;
 import io.quorate.server.users.StoredUsers;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The parts of a {@link KvReplica} that admit clients and operators, and that answer their calls.
  */
 final class ReplicaClients {
-    /** Stands for the history that a standalone node lacks. */
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaClients.class);
+
+    /** The ID of all standalone nodes that have no {@link StandaloneIdentity}. */
     private static final List<String> STANDALONE = List.of("standalone");
 
     final StoredUsers users;
@@ -51,9 +60,21 @@ final class ReplicaClients {
         services.add(group.watches());
         this.users =
                 services.add(new StoredUsers(group, state.versions, status.report, home.users()));
-        this.gate = newGate(state.versions);
+        Optional<HistoryGate> history = home.node().history();
+        StandaloneIdentity alone =
+                history.isEmpty() ? standalone(home.config()) : StandaloneIdentity.NONE;
+        Supplier<List<String>> ids = () -> history.map(HistoryGate::historyIds).orElse(alone.ids());
+        this.gate =
+                newGate(
+                        state.versions,
+                        new ClusterCheck(
+                                home.config().cluster(),
+                                history.isEmpty() && alone.ids().isEmpty() ? () -> STANDALONE : ids,
+                                history.map(HistoryGate::restoredFrom).orElse(alone.origin()),
+                                state.versions::version,
+                                System::currentTimeMillis));
         StateSender sender = services.add(new StateSender());
-        this.backups = new Backups(home.config(), consensus, state.versions, group, sender);
+        this.backups = new Backups(home.config(), ids, consensus, state.versions, group, sender);
         status.all.add(new RunningOperations(group.engine(), state.digests, backups));
         NewcomerCheck newcomers =
                 new NewcomerCheck(
@@ -81,7 +102,23 @@ final class ReplicaClients {
                         status.dryRuns);
     }
 
-    private Gate newGate(VersionedStore store) {
+    /** A node starts on a full disk too, so it can do without the file. */
+    private static StandaloneIdentity standalone(NodeConfig config) {
+        if (!KvStoreProvider.all().named(config.store()).survivesProcess()) {
+            return StandaloneIdentity.NONE;
+        }
+        try {
+            StandaloneIdentity stored = StandaloneIdentity.read(config.dataDirectory());
+            return stored.ids().isEmpty()
+                    ? StandaloneIdentity.create(config.dataDirectory(), "")
+                    : stored;
+        } catch (IOException e) {
+            LOG.warn("clients know this node by its name alone: {}", e.toString());
+            return StandaloneIdentity.NONE;
+        }
+    }
+
+    private Gate newGate(VersionedStore store, ClusterCheck cluster) {
         NodeResources node = home.node();
         NodeAudit audit =
                 home.services()
@@ -110,11 +147,7 @@ final class ReplicaClients {
                                 group.database()
                                         .snapshotRange(query, version, ReadMode.LINEARIZABLE)),
                 id -> node.history().map(own -> own.isOther(id)).orElse(true),
-                new ClusterCheck(
-                        home.config().cluster(),
-                        () -> node.history().map(HistoryGate::historyIds).orElse(STANDALONE),
-                        store::version,
-                        System::currentTimeMillis));
+                cluster);
     }
 
     void serveThrough(FrontEndOpener opener) {

@@ -77,6 +77,7 @@ final class Gates {
                 access,
                 new CallAudit(AuditLog.NONE, (query, version) -> new CompletableFuture<>()),
                 history -> true,
-                new ClusterCheck(new ClusterId("test"), () -> List.of("own"), () -> 0, () -> 0));
+                new ClusterCheck(
+                        new ClusterId("test"), () -> List.of("own"), "", () -> 0, () -> 0));
     }
 }

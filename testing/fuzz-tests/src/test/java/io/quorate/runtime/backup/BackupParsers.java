@@ -23,7 +23,17 @@ public final class BackupParsers {
     /** The first byte says whether the hash is appended to the input. */
     public static Parser files() {
         byte[] header =
-                new BackupInfo("c", 1, "raft", 7, Samples.VALUE.size(), 9, "0.4.0", true, 2)
+                new BackupInfo(
+                                "c",
+                                1,
+                                "raft",
+                                7,
+                                Samples.VALUE.size(),
+                                9,
+                                "0.4.0",
+                                true,
+                                2,
+                                "one,two")
                         .encode();
         Bytes unhashed =
                 Fields.write(

@@ -185,6 +185,7 @@ public final class RemoteWorld implements SimServer {
                             new ClusterCheck(
                                     context.cluster(),
                                     () -> List.of("simulated"),
+                                    "",
                                     () -> 0,
                                     () -> 0)));
             SimRandom random = host.random("client");
