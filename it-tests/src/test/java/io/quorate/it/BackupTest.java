@@ -193,6 +193,7 @@ class BackupTest {
         for (int id = 1; id <= 2; id++) {
             other.start(id, new FileJournal(directory.resolve("other-" + id)));
         }
+        other.replica(1).found();
         assertThat(submit(other, "key-d", "d")).isEqualTo("a-bcd");
     }
 

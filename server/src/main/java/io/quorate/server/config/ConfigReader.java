@@ -149,7 +149,6 @@ public final class ConfigReader {
             checkCluster();
             boolean insecure = text(ConfigSchema.INSECURE).equals("true");
             Map<String, ListenCheck> ofMembers = checkListenAddresses();
-
             new SecurityChecks(this::text, this::mistake, warnings::add).run(standalone, insecure);
             MemberTables members =
                     new MemberTables(
