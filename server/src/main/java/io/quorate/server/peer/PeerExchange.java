@@ -5,6 +5,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
+import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.kv.KvException;
@@ -135,6 +136,10 @@ public final class PeerExchange implements NodeService {
     private void pollAll() {
         boolean settled = false;
         try {
+            // Without a history, no poll gets through, and the short ones would be used up.
+            if (transport instanceof ReplicaRuntime.Founder node && !node.isFounded()) {
+                return;
+            }
             List<PeerLink> links = transport.links();
             polls.keySet().retainAll(links.stream().map(PeerLink::peer).toList());
             links.forEach(this::poll);
