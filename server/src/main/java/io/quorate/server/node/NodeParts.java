@@ -1,6 +1,7 @@
 package io.quorate.server.node;
 
 import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.Handshake;
 import io.quorate.api.Membership;
 import io.quorate.api.Providers;
@@ -11,6 +12,7 @@ import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportLimits;
 import io.quorate.api.TransportProvider;
+import io.quorate.api.support.DurableFiles;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
@@ -28,6 +30,7 @@ import io.quorate.server.kv.CommandCheck;
 import io.quorate.server.repair.NodeRepair;
 import io.quorate.server.trial.EngineTrial;
 import io.quorate.server.trial.TrialState;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -51,6 +54,9 @@ public record NodeParts(NodeConfig config) implements NodeRepair.Parts {
 
     private KvStore openStore(BiFunction<KvStoreProvider, KvStoreContext, KvStore> opening) {
         KvStoreProvider provider = KvStoreProvider.all().named(config.store());
+        if (provider.survivesProcess()) {
+            createFolder();
+        }
         KvStore store =
                 opening.apply(
                         provider,
@@ -68,6 +74,18 @@ public record NodeParts(NodeConfig config) implements NodeRepair.Parts {
             try (store) {
                 throw e;
             }
+        }
+    }
+
+    /** A store of a plugin would create the node's folder with the rights of the umask. */
+    private void createFolder() {
+        try {
+            DurableFiles.createDirectories(config.dataDirectory());
+        } catch (IOException e) {
+            throw new ConsensusException(
+                    new ConsensusError.StorageFailed(
+                            "cannot create " + config.dataDirectory() + ": " + e),
+                    e);
         }
     }
 
