@@ -68,7 +68,7 @@ class BenchUsageTest {
                             "--operations=put",
                             "--dir=" + folder);
             assertThat(refused.exit()).as(refused.err()).isEqualTo(ExitCode.USAGE);
-            assertThat(refused.err()).contains("and not mine of " + folder);
+            assertThat(refused.err()).contains("and not to cluster mine", folder.toString());
             assertThat(Cli.run("kv", "list", "--endpoints", others.address(1)).out()).isEmpty();
         }
     }
