@@ -29,7 +29,7 @@ class TickSkippingTest {
             new MistakeSearch(
                     TickSkippingTest.class,
                     Path.of("../../consensus-runtime/src/main/java/io/quorate/runtime"),
-                    10);
+                    300);
 
     @ParameterizedTest
     @EnumSource(

@@ -9,6 +9,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportLimits;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -118,6 +119,11 @@ final class CountedNetwork {
         @Override
         public String address() {
             return "counted";
+        }
+
+        @Override
+        public Duration reconnectMax() {
+            return Duration.ZERO;
         }
 
         @Override
