@@ -107,7 +107,7 @@ class ElectionTest {
     @ValueSource(strings = {"raft", "paxos"})
     void aMajorityElectsAndALeaderWithoutOneIsDeposed(String engine) throws Exception {
         for (Member member : voters(3).subList(0, 2)) {
-            start(member.id(), builder(member.id(), engine, Map.of()));
+            start(member.id(), builder(member.id(), engine, Map.of())).replica().found();
         }
         NodeId leader = expectElected();
         NodeId other = NodeId.of(3 - leader.value());

@@ -368,6 +368,7 @@ class ExistingDataTest {
                                 }
                             });
             group.start(2);
+            group.replica(3).found();
 
             await(
                     () ->

@@ -129,7 +129,6 @@ class GroupBackupTest {
             Backups.restoreGroup(files[0], 9, nodes.folder(1), nodes.folder(2));
             Backups.restoreGroup(files[1], 9, nodes.folder(3));
             nodes.add(9, "raft", 1, 2, 3);
-            nodes.replica(1, 9).found();
             for (int i = 0; i < 20; i++) {
                 join(nodes.submit(1, 9, "more"));
             }

@@ -207,7 +207,7 @@ class GroupIsolationTest {
         cluster.stop(3);
         for (int group = 0; group < 12; group++) {
             for (int id = 1; id <= 2; id++) {
-                cluster.node(id).add(group, cluster.members(1, 2, 3), new Sink(() -> {}));
+                cluster.node(id).add(group, cluster.members(1, 2, 3), new Sink(() -> {})).found();
             }
         }
         IntStream.range(0, 12)

@@ -190,7 +190,13 @@ class GroupsTest {
 
         assertThatThrownBy(
                         () -> {
-                            cluster.add(7, engine, 1);
+                            cluster.node(1)
+                                    .add(
+                                            7,
+                                            cluster.members(1),
+                                            cluster.newJournal(1, 7),
+                                            engine,
+                                            Map.of());
                             join(cluster.submit(1, 7, "b"));
                         })
                 .hasMessageContaining("lost");

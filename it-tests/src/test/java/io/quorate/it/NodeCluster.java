@@ -108,10 +108,12 @@ final class NodeCluster implements AutoCloseable {
         return nodes.get(id);
     }
 
+    /** Adds a new group on its members, and lets it begin although one of them stops at once. */
     void add(int group, String engine, int... ids) {
         for (int id : ids) {
             node(id).add(group, members(ids), newJournal(id, group), engine, Map.of());
         }
+        IntStream.of(ids).forEach(id -> replica(id, group).found());
     }
 
     Journal newJournal(int id, int group) {

@@ -1,13 +1,13 @@
 package com.example.store;
 
 import io.quorate.api.Settings;
-import io.quorate.api.support.DurableFiles;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.MemoryKvStoreProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 
 /** Opens stores whose data is in memory, and in a journal of all operations. */
 public final class JournalStoreProvider implements KvStoreProvider {
@@ -31,7 +31,7 @@ public final class JournalStoreProvider implements KvStoreProvider {
     public KvStore open(KvStoreContext context) {
         KvStore memory = memory(context);
         try {
-            DurableFiles.createDirectories(context.directory());
+            Files.createDirectories(context.directory());
             Journal journal = new Journal(context.directory(), context.selfDurable());
             journal.replay(memory);
             return new JournalStore(memory, journal);

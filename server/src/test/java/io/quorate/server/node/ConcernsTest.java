@@ -21,8 +21,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What running nodes show about problems and changes that an operator has to know of. */
@@ -95,7 +93,6 @@ class ConcernsTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
     void openFolderIsAConcernThatLeavesTheClusterHealthy() throws IOException {
         try (TestNodes nodes = TestNodes.replicated(directory, 1, "consensus.storage=wal")) {
             Path folder = nodes.config(1).dataDirectory();
