@@ -93,6 +93,7 @@ class NodeReplacementTest {
 
         ReplacementStatus result = replace(groups, shown::add);
 
+        assertThat(result.failed()).isEmpty();
         assertThat(result).hasToString("40 of 40 groups done, 0 running, 0 failed");
         assertThat(shown.get(0)).hasToString("0 of 40 groups done, 32 running, 0 failed");
         assertThat(shown).endsWith(result).allMatch(status -> status.total() == 40);

@@ -127,6 +127,10 @@ final class Discovery {
             addresses = known;
             onChange.run();
         }
+        // The members of a new group learn each other's addresses just before its first election.
+        if (reply.getLeader() == 0 && known.size() < reply.getMembersCount()) {
+            pauseNanos = PAUSE_NANOS_MIN;
+        }
         String leader = addresses.get(reply.getLeader());
         return leader == null || reply.getLeader() == reply.getNode()
                 ? CompletableFuture.completedFuture(null)
