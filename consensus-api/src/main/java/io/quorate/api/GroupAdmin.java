@@ -119,6 +119,27 @@ public interface GroupAdmin {
         return List.of();
     }
 
+    /**
+     * The commands that this replica could not apply, and what has become of them. Never blocks.
+     */
+    default FailedCommands failedCommands() {
+        return FailedCommands.NONE;
+    }
+
+    /**
+     * Rejects the command or timer at which this replica {@linkplain FailedCommands#pending waits},
+     * without the members that do not answer, and although members may have applied it before they
+     * restarted. A majority of the voters must have failed at it. It needs no leader.
+     *
+     * <p><b>This may lose an acknowledged command.</b> If it has succeeded at a member, its caller
+     * may have got a result, and readers may have seen its effect. Such a member stops when it
+     * returns, and must be {@linkplain #replace replaced}.
+     *
+     * <p>The stage fails with {@link ConsensusError.Invalid} if this replica does not wait at that
+     * position, or too few members answer. It succeeds if the command is rejected already.
+     */
+    CompletionStage<Void> rejectCommand(long position);
+
     /** Empty unless the replica has {@linkplain ReplicaBuilder#backups scheduled backups}. */
     Optional<BackupStatus> backupStatus();
 

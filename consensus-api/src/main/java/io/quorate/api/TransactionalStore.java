@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * {@link #beginCommand} and either {@link #endCommand} or {@link #undoCommand}. What a command sees
  * and does must not depend on where batches begin, since that differs between replicas.
  *
- * <p>An {@link IOException} reports the trouble of one machine, such as a full disk, and stops the
- * replica. Any thread may call {@link #position} and {@link #query}; the other methods are called
- * by one thread at a time.
+ * <p>An {@link IOException} reports the trouble of one machine, such as a full disk, and never
+ * rejects a command, unless it is an {@link UncertainFailure}. Any thread may call {@link
+ * #position} and {@link #query}; the other methods are called by one thread at a time.
  *
  * @param <T> what the application reads and writes through, such as a JDBC connection
  */
@@ -35,6 +35,20 @@ public interface TransactionalStore<T> extends AutoCloseable {
     @FunctionalInterface
     interface Query<T, V extends @Nullable Object> {
         V run(T transaction) throws Exception;
+    }
+
+    /**
+     * A failure of the database during a command, whose cause may be the command or this machine.
+     * The group compares what its members have met, and rejects the command if all have failed.
+     */
+    final class UncertainFailure extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        /** The command's caller learns the type and the message of {@code cause}. */
+        public UncertainFailure(Throwable cause) {
+            super(cause);
+        }
     }
 
     /** The position of the last commit or restore; 0 in a database that was never replicated. */
@@ -70,6 +84,17 @@ public interface TransactionalStore<T> extends AutoCloseable {
      *     has thrown
      */
     boolean undoCommand() throws IOException;
+
+    /**
+     * Discards the whole batch after any failure, also within a command or a commit, and returns to
+     * the last commit. Queries and snapshots may be open meanwhile.
+     *
+     * @throws IOException if the store cannot go on before it is opened again, as by default. The
+     *     replica then stops, and its group cannot reject the command
+     */
+    default void rollBack() throws IOException {
+        throw new IOException(getClass().getName() + " does not implement rollBack");
+    }
 
     /**
      * Commits atomically: the batch, which may be empty, the position, and the changed session

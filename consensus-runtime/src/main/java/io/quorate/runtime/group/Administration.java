@@ -285,6 +285,12 @@ final class Administration implements GroupAdmin {
     }
 
     @Override
+    public CompletionStage<Void> rejectCommand(long position) {
+        return CompletableFuture.failedStage(
+                invalid("no command has failed at position " + position));
+    }
+
+    @Override
     public Optional<BackupStatus> backupStatus() {
         return group.backupStatus();
     }
