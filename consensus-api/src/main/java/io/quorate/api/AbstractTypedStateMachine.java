@@ -155,7 +155,39 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
         return new TypedFeed<>(encoded, commands, results);
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    public abstract CommandUndo commandUndo();
+
+    /**
+     * Notes a failure whose cause may be the command or this machine, and returns it for throwing.
+     *
+     * @param decision null for a timer
+     */
+    final RuntimeException blame(@Nullable Decision decision, Throwable failure) {
+        commandUndo()
+                .setBlame(
+                        new CommandUndo.Blame(decision == null ? 0 : decision.position(), failure));
+        if (decision != null) {
+            thrown.keep(decision, failure);
+        }
+        return ApplicationCode.unchecked(failure);
+    }
+
+    /** A codec that fails may be older than that of a peer, which has applied the command. */
     final C decodeCommand(Decision decision) {
+        try {
+            return commands.decode(decision.command());
+        } catch (Throwable e) {
+            throw blame(decision, e);
+        }
+    }
+
+    /** As {@link #decodeCommand}, for a command that has already succeeded. */
+    final C decodeAgain(Decision decision) {
         return commands.decode(decision.command());
     }
 
@@ -182,7 +214,11 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
     }
 
     /** The result of a command that has returned. */
-    final Bytes encodeResult(@Nullable R result) {
-        return EncodedResult.of(result, results).stored();
+    final Bytes encodeResult(Decision decision, @Nullable R result) {
+        try {
+            return EncodedResult.of(result, results).stored();
+        } catch (Error e) {
+            throw blame(decision, e);
+        }
     }
 }

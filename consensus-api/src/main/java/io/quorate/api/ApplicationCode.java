@@ -56,17 +56,14 @@ public final class ApplicationCode {
     }
 
     /**
-     * Throws what a command or a timer has thrown if it may be the trouble of one machine. That
-     * stops the replica, since the others may have applied the command. Anything else is a
-     * rejection.
+     * Whether what a command or a timer has thrown may be the trouble of one machine, so that the
+     * members must compare what they have met. Anything else is a rejection at once.
      */
-    static void rethrowIfLocal(Throwable thrown) {
-        if (thrown instanceof Error
+    static boolean mayBeLocal(Throwable thrown) {
+        return thrown instanceof Error
                 || thrown instanceof IOException
                 || thrown instanceof UncheckedIOException
-                || thrown instanceof InterruptedException) {
-            throw unchecked(thrown);
-        }
+                || thrown instanceof InterruptedException;
     }
 
     /** Throws an {@link Error}. Any other throwable counts as an exception, whatever it extends. */

@@ -276,10 +276,12 @@ public sealed interface ConsensusError {
         public String message() {
             return "this replica differs from the majority at position "
                     + position
-                    + ": its state has digest "
-                    + own.toHex()
-                    + ", theirs "
-                    + majority.toHex()
+                    + (own.isEmpty()
+                            ? ""
+                            : ": its state has digest "
+                                    + own.toHex()
+                                    + ", theirs "
+                                    + majority.toHex())
                     + "; it serves nobody until it is rebuilt, or replaced with an empty folder";
         }
     }

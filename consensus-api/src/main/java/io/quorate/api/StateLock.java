@@ -48,6 +48,9 @@ public final class StateLock {
 
     private final Semaphore permit = new Semaphore(1);
 
+    /** Guarded by the permit. */
+    private boolean isPaused;
+
     /** Whether {@link #queries} has any. Written under this lock, which most queries so avoid. */
     private volatile boolean hasQueued;
 
@@ -66,7 +69,19 @@ public final class StateLock {
 
     /** A thread that waits in {@link #lock} has priority. It runs the queries when it unlocks. */
     private boolean tryLock() {
-        return !permit.hasQueuedThreads() && permit.tryAcquire();
+        if (permit.hasQueuedThreads() || !permit.tryAcquire()) {
+            return false;
+        }
+        if (isPaused) {
+            permit.release();
+            return false;
+        }
+        return true;
+    }
+
+    /** Sets whether queries stay queued although the lock is free. The caller holds the lock. */
+    void setPaused(boolean paused) {
+        isPaused = paused;
     }
 
     public void unlock() {

@@ -31,12 +31,13 @@ final class ThrownExceptions {
     private final Map<Failure, Throwable> latest = new LinkedHashMap<>();
 
     void onCommand(Decision decision, Throwable thrown) {
-        synchronized (this) {
-            Failure failure =
-                    new Failure(decision.command().hashCode(), thrown.getClass().getName());
-            put(latest, failure, thrown, KEPT_MAX);
-        }
+        keep(decision, thrown);
         log("the command at position " + decision.position(), thrown);
+    }
+
+    synchronized void keep(Decision decision, Throwable thrown) {
+        Failure failure = new Failure(decision.command().hashCode(), thrown.getClass().getName());
+        put(latest, failure, thrown, KEPT_MAX);
     }
 
     /**

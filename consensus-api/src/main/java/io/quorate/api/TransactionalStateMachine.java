@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,8 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
     /** Rows of commits that did not move the position. They only say who has written the state. */
     private final Map<Bytes, Optional<Bytes>> unwrittenRows = new LinkedHashMap<>();
 
+    private final CommandUndo undo = new RollBack();
+
     private volatile @Nullable Running<T> running;
 
     /** The transaction that all queries of a thread share, within {@link #queryOneState}. */
@@ -87,9 +90,13 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
      * replica may run a command again after it has undone it, so it must have no other effect.
      *
      * <p>To reject the command, throw an exception. Its changes and timers are undone, and the
-     * caller gets a {@link CommandFailedException}. A failure of the store stops the replica, even
-     * if this method catches it. So does an {@link IOException}, an {@link UncheckedIOException},
-     * an {@link InterruptedException} or an {@link Error}.
+     * caller gets a {@link CommandFailedException}.
+     *
+     * <p>An {@link IOException}, an {@link UncheckedIOException}, an {@link InterruptedException}
+     * or an {@link Error} may be the trouble of one machine, and so may a failure of the store,
+     * even if this method catches it. The replica then undoes the command, and asks its peers. If
+     * all have failed, the command is rejected. If one has succeeded, or the disk has failed, this
+     * replica stops.
      *
      * @param transaction valid until this method returns
      */
@@ -187,12 +194,13 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
             // The first run may change the decoded command, so a further one decodes it anew.
             result =
                     transact(
+                            decision,
                             first -> executeChecked(first, command),
-                            again -> executeChecked(again, decodeCommand(decision)));
+                            again -> executeChecked(again, decodeAgain(decision)));
         } catch (Rejected e) {
             return rejection(decision, e.reason);
         }
-        return encodeResult(result);
+        return encodeResult(decision, result);
     }
 
     private R executeChecked(T transaction, C command) throws Exception {
@@ -208,7 +216,7 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
                     return true;
                 };
         try {
-            transact(timer, timer);
+            transact(null, timer, timer);
         } catch (Rejected e) {
             ThrownExceptions.log("the timer '" + name + "'", e.reason);
         }
@@ -227,8 +235,25 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
         }
     }
 
+    /** Tells the store's own {@link IOException} from one of the application. */
+    private static final class StoreFailed extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private final IOException reason;
+
+        StoreFailed(IOException reason) {
+            super(reason.toString(), reason, false, false);
+            this.reason = reason;
+        }
+    }
+
+    /**
+     * @param decision null for a timer
+     */
     private <V extends @Nullable Object> V transact(
-            TransactionalStore.Query<T, V> code, TransactionalStore.Query<T, V> again)
+            @Nullable Decision decision,
+            TransactionalStore.Query<T, V> code,
+            TransactionalStore.Query<T, V> again)
             throws Rejected {
         GroupContext group = attachedContext();
         Step<T> step = new Step<>(again, group == null ? null : new CommandContext(group));
@@ -238,9 +263,19 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
             V result;
             try {
                 result = run(code, step.context, transaction);
+            } catch (StoreFailed e) {
+                throw e.reason;
             } catch (Throwable e) {
-                ApplicationCode.rethrowIfLocal(e);
-                undo();
+                // First, since the application may only have passed on a failure of the disk.
+                boolean isBatchLeft = store.undoCommand();
+                if (ApplicationCode.mayBeLocal(e)) {
+                    throw blame(decision, e);
+                }
+                if (!isBatchLeft) {
+                    for (Step<T> earlier : batch) {
+                        redo(earlier);
+                    }
+                }
                 isBroken = false;
                 throw new Rejected(e);
             }
@@ -250,6 +285,8 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
             batch.add(step);
             isBroken = false;
             return result;
+        } catch (TransactionalStore.UncertainFailure e) {
+            throw blame(decision, Objects.requireNonNullElse(e.getCause(), e));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -265,18 +302,14 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
         running = new Running<>(Thread.currentThread(), transaction, context);
         try {
             V result = code.run(transaction);
-            store.endCommand();
+            try {
+                store.endCommand();
+            } catch (IOException e) {
+                throw new StoreFailed(e);
+            }
             return result;
         } finally {
             running = null;
-        }
-    }
-
-    private void undo() throws IOException {
-        if (!store.undoCommand()) {
-            for (Step<T> step : batch) {
-                redo(step);
-            }
         }
     }
 
@@ -298,6 +331,34 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
             throw new IllegalStateException("a change of the store has failed; open it again");
         }
         isBroken = true;
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
+    public final CommandUndo commandUndo() {
+        return undo;
+    }
+
+    /** Queries see only committed states, so they need not wait. */
+    private final class RollBack extends CommandUndo {
+
+        @Override
+        public void rollBack() throws IOException {
+            isBroken = true;
+            store.rollBack();
+            batch.clear();
+            unwrittenRows.clear();
+            isBroken = false;
+        }
+
+        @Override
+        public void end(boolean isIntact) {
+            isBroken |= !isIntact;
+        }
     }
 
     // ---- the store's part ----

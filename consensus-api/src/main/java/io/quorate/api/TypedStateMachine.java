@@ -32,6 +32,8 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
 
     private final StateLock lock = new StateLock();
 
+    private final CommandUndo undo = new Reload();
+
     private volatile long lastApplied;
 
     /**
@@ -51,9 +53,12 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
      *
      * <p>To reject a command, throw an exception before changing anything; the caller gets a {@link
      * CommandFailedException}, and the replica logs the stack trace. It may be a checked one, as in
-     * Kotlin. An {@link IOException}, an {@link UncheckedIOException}, an {@link
-     * InterruptedException} or an {@link Error} stops the replica instead, since the other replicas
-     * may not have failed.
+     * Kotlin.
+     *
+     * <p>An {@link IOException}, an {@link UncheckedIOException}, an {@link InterruptedException}
+     * or an {@link Error} may be the trouble of one machine. The replica then undoes the command,
+     * by {@link #load} and a replay of its log, and asks its peers. If all have failed, the command
+     * is rejected. If one has succeeded, this replica stops.
      */
     protected abstract R execute(C command);
 
@@ -105,12 +110,14 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
             try {
                 onGroupTimer(name);
             } catch (Throwable e) {
-                ApplicationCode.rethrowIfLocal(e);
+                if (ApplicationCode.mayBeLocal(e)) {
+                    throw blame(null, e);
+                }
                 ThrownExceptions.log("the timer '" + name + "'", e);
             }
             isBroken = false;
         } finally {
-            lock.unlock();
+            endChange();
         }
     }
 
@@ -133,7 +140,7 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
             isBroken = false;
             return encoded;
         } finally {
-            lock.unlock();
+            endChange();
         }
     }
 
@@ -144,10 +151,12 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
             checkVersionInUse(command);
             result = execute(command);
         } catch (Throwable e) {
-            ApplicationCode.rethrowIfLocal(e);
+            if (ApplicationCode.mayBeLocal(e)) {
+                throw blame(decision, e);
+            }
             return rejection(decision, e);
         }
-        return encodeResult(result);
+        return encodeResult(decision, result);
     }
 
     @Override
@@ -220,6 +229,23 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
         isBroken = true;
     }
 
+    private void endChange() {
+        if (isBroken && undo.isExpected()) {
+            lock.setPaused(true);
+        }
+        lock.unlock();
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
+    public final CommandUndo commandUndo() {
+        return undo;
+    }
+
     private void checkIntact() {
         if (isBroken) {
             throw new IllegalStateException("the state is incomplete, since a change has failed");
@@ -263,6 +289,27 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
     /** Does nothing by default. */
     @Override
     public void close() {}
+
+    /** Keeps queries waiting, since the state passes through old positions. */
+    private final class Reload extends CommandUndo {
+
+        @Override
+        public void rollBack() {
+            set(false, true);
+        }
+
+        @Override
+        public void end(boolean isIntact) {
+            set(!isIntact, false);
+        }
+
+        private void set(boolean broken, boolean paused) {
+            lock.lock();
+            isBroken = broken;
+            lock.setPaused(paused);
+            lock.unlock();
+        }
+    }
 
     private record Saved(long position, BackgroundSave.View view, Runnable release)
             implements StateSnapshot {

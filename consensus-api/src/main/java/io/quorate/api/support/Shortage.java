@@ -1,6 +1,9 @@
 package io.quorate.api.support;
 
+import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -14,6 +17,9 @@ public enum Shortage {
     QUOTA("quota exceeded"),
     /** The process or the system has reached its limit of open files. */
     FILES("too many open files|no file descriptors available");
+
+    private static final Set<String> SYSTEM_TEXTS =
+            Set.of("No space left on device", "Disk quota exceeded", "Too many open files");
 
     private final Pattern reason;
 
@@ -34,6 +40,23 @@ public enum Shortage {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Whether a failure is the operating system's own report of a shortage. Unlike {@link #of}, it
+     * takes no message that merely contains those words, as one that quotes a caller's text may.
+     */
+    public static boolean isCertain(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            String text =
+                    cause instanceof FileSystemException named
+                            ? named.getReason()
+                            : cause.getMessage();
+            if (cause instanceof IOException && text != null && SYSTEM_TEXTS.contains(text)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether this shortage caused a failure. */

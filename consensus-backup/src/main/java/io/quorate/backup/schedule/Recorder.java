@@ -50,7 +50,8 @@ final class Recorder implements StateMachine {
         List<Bytes> results = state.apply(decisions);
         long now = wallMillis.getAsLong();
         List<LoggedCommand> commands = new ArrayList<>(decisions.size());
-        for (Decision decision : decisions) {
+        // A batch ends early at a command that has failed, and was undone.
+        for (Decision decision : decisions.subList(0, Math.min(decisions.size(), results.size()))) {
             // A replica that catches up applies late, and the group's time may be ahead of clocks.
             long millis = Math.min(now, times.apply(decision.command()).orElse(now));
             commands.add(new LoggedCommand(decision, millis));

@@ -5,6 +5,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.runtime.digest.DivergenceMark;
@@ -107,10 +108,16 @@ public final class SurvivingLogs implements AutoCloseable {
         return survivors;
     }
 
-    /** The IDs of the history in the logs that {@code survivors} uses. */
-    public List<String> historyIds(Survivors survivors) {
+    /** The storages that {@code survivors} uses. */
+    public List<Storage> storagesOf(Survivors survivors) {
         return survivors.nodes().stream()
                 .map(node -> Objects.requireNonNull(logs.get(node)).storage())
+                .toList();
+    }
+
+    /** The IDs of the history in the logs that {@code survivors} uses. */
+    public List<String> historyIds(Survivors survivors) {
+        return storagesOf(survivors).stream()
                 .flatMap(storage -> HistoryStore.idsIn(storage).stream())
                 .distinct()
                 .toList();

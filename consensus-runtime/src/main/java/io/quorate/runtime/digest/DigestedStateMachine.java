@@ -47,6 +47,9 @@ public final class DigestedStateMachine implements StateMachine {
                 to--;
             }
             results.addAll(machine.apply(decisions.subList(from, to)));
+            if (results.size() < to) {
+                break;
+            }
             from = to;
         }
         digestIfDue(machine.lastApplied());

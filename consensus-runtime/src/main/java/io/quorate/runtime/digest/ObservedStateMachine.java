@@ -6,6 +6,7 @@ import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.support.SpoolFolder;
+import io.quorate.runtime.host.apply.Holding;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,7 +65,7 @@ final class ObservedStateMachine implements StateMachine {
     public List<Bytes> apply(List<Decision> decisions) {
         isBroken = true;
         List<Bytes> results = (samples.isWaiting() ? pausing : machine).apply(decisions);
-        if (samples.onApplied(decisions, results)) {
+        if (!results.isEmpty() && samples.onApplied(Holding.applied(decisions, results), results)) {
             listener.onRejection();
         }
         changed();

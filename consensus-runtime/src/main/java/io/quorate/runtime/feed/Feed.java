@@ -123,6 +123,11 @@ public final class Feed implements ReplicaPositions.Listener {
         batch.add(Entry.timer(index, name));
     }
 
+    /** Forgets the events of a batch that is undone. */
+    public void discardBatch() {
+        batch.clear();
+    }
+
     @Override
     public void onApplied(long index) {
         if (isKept) {

@@ -7,6 +7,7 @@ import io.quorate.api.Decision;
 import io.quorate.api.Membership;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.host.apply.Holding;
 import io.quorate.runtime.host.apply.InitialData;
 import io.quorate.runtime.support.StateWithCommands;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariant: after {@link Seal.Open}, this object never touches the state again, because the
  * state belongs to the next generation.
  */
-final class GenerationMachine implements StateMachine, InitialData.Source {
+final class GenerationMachine implements StateMachine, Holding, InitialData.Source {
 
     /** Is notified of each {@link Seal} that takes effect, on the engine's apply thread. */
     interface Listener {
@@ -138,6 +140,20 @@ final class GenerationMachine implements StateMachine, InitialData.Source {
 
     @Override
     public List<Bytes> apply(List<Decision> decisions) {
+        return apply(decisions, own -> new Applied(state.apply(own), null)).results();
+    }
+
+    @Override
+    public Applied applyUntilHeld(List<Decision> decisions) {
+        return apply(decisions, own -> Holding.apply(state, own));
+    }
+
+    @Override
+    public boolean awaitsVerdict() {
+        return state instanceof Holding holding && holding.awaitsVerdict();
+    }
+
+    private Applied apply(List<Decision> decisions, Function<List<Decision>, Applied> toState) {
         long first = decisions.get(0).position();
         check(
                 first > lastPosition,
@@ -150,12 +166,18 @@ final class GenerationMachine implements StateMachine, InitialData.Source {
                 generation.number(),
                 first,
                 generation.start());
-        List<Bytes> results =
+        Applied applied =
                 isOpen() && !hasSeal(decisions)
-                        ? applyToState(decisions)
-                        : applyOneByOne(decisions);
-        lastPosition = decisions.get(decisions.size() - 1).position();
-        return results;
+                        ? applyToState(decisions, toState)
+                        : applyOneByOne(decisions, toState);
+        lastPosition = lastOf(decisions, applied, lastPosition);
+        return applied;
+    }
+
+    /** The position of the last decision that was applied, or else {@code before}. */
+    private static long lastOf(List<Decision> decisions, Applied applied, long before) {
+        int count = applied.release() == null ? decisions.size() : applied.results().size();
+        return count == 0 ? before : decisions.get(count - 1).position();
     }
 
     private static boolean hasSeal(List<Decision> decisions) {
@@ -167,7 +189,8 @@ final class GenerationMachine implements StateMachine, InitialData.Source {
         return false;
     }
 
-    private List<Bytes> applyOneByOne(List<Decision> decisions) {
+    private Applied applyOneByOne(
+            List<Decision> decisions, Function<List<Decision>, Applied> toState) {
         List<Bytes> results = new ArrayList<>(decisions.size());
         for (Decision decision : decisions) {
             if (Seal.isSeal(decision.command())) {
@@ -175,12 +198,16 @@ final class GenerationMachine implements StateMachine, InitialData.Source {
                 results.add(applySeal(Seal.decode(decision.command()), decision.position()));
                 advanceTo(decision.position());
             } else if (isOpen()) {
-                results.addAll(applyToState(List.of(decision)));
+                Applied one = applyToState(List.of(decision), toState);
+                if (one.release() != null) {
+                    return new Applied(results, one.release());
+                }
+                results.addAll(one.results());
             } else {
                 results.add(Seal.VOID);
             }
         }
-        return results;
+        return new Applied(results, null);
     }
 
     /**
@@ -194,7 +221,8 @@ final class GenerationMachine implements StateMachine, InitialData.Source {
         }
     }
 
-    private List<Bytes> applyToState(List<Decision> decisions) {
+    private Applied applyToState(
+            List<Decision> decisions, Function<List<Decision>, Applied> toState) {
         long first = decisions.get(0).position();
         check(
                 isOpen(),
@@ -207,8 +235,10 @@ final class GenerationMachine implements StateMachine, InitialData.Source {
                 first,
                 lastCommand,
                 generation.lastCommand());
-        lastCommand = decisions.get(decisions.size() - 1).position();
-        return state.apply(generation.epochs() == 0 ? decisions : withEpochs(decisions));
+        Applied applied =
+                toState.apply(generation.epochs() == 0 ? decisions : withEpochs(decisions));
+        lastCommand = lastOf(decisions, applied, lastCommand);
+        return applied;
     }
 
     private List<Decision> withEpochs(List<Decision> decisions) {

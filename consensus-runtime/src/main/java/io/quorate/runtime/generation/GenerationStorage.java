@@ -8,8 +8,11 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * Maps generations to a node's storage. Each generation keeps its log, snapshots and metadata
@@ -31,6 +34,9 @@ final class GenerationStorage {
 
     private final Storage storage;
     private final int group;
+
+    /** The logs that engines have opened, by their generations, until these are released. */
+    private final SortedMap<Integer, RunningLog> running = new ConcurrentSkipListMap<>();
 
     GenerationStorage(Storage storage, int group) {
         this.storage = storage;
@@ -88,6 +94,11 @@ final class GenerationStorage {
                 .filter(snapshot -> snapshot.position() > generation.start());
     }
 
+    /** Oldest first. */
+    List<RunningLog> runningLogs() {
+        return List.copyOf(running.values());
+    }
+
     /** The storage as the engine of one generation sees it. */
     Storage viewOf(Generation generation) {
         return new View(generation);
@@ -99,6 +110,7 @@ final class GenerationStorage {
      * @throws IOException if the snapshot cannot be replaced by an empty one
      */
     void release(int generation) throws IOException {
+        running.remove(generation);
         int storageGroup = of(generation);
         if (storage instanceof HostedStorage hosted) {
             hosted.destroy(storageGroup);
@@ -153,7 +165,9 @@ final class GenerationStorage {
 
         @Override
         public ReplicaLog openLog(int unused, LogListener listener) {
-            return storage.openLog(assigned(generation), listener);
+            ReplicaLog log = storage.openLog(assigned(generation), listener);
+            running.put(generation.number(), new RunningLog(generation, log));
+            return log;
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.quorate.runtime.generation;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Storage;
 
 /**
@@ -13,4 +14,10 @@ public interface HostedStorage extends Storage {
 
     /** Frees a closed log and its snapshots for good, if they exist. */
     void destroy(int log);
+
+    /**
+     * As {@link #putNote}, but the record is durable only after the next sync, or the closing, of
+     * the node.
+     */
+    void putNoteWithoutSync(int key, Bytes note);
 }

@@ -74,10 +74,11 @@ final class MembershipConfirmation {
 
     /**
      * Completes once a leader has applied the commands of earlier leaders. They may have ended the
-     * generation, and the old engine would then drop members that the next one needs.
+     * generation, and the old engine would then drop members that the next one needs. A group that
+     * awaits a verdict applies nothing, and the change may be what it needs.
      */
     private CompletionStage<Void> caughtUp() {
-        if (!running.engine().status().leading()) {
+        if (!running.engine().status().leading() || running.machine().awaitsVerdict()) {
             return CompletableFuture.completedStage(null);
         }
         return running.engine()
@@ -119,6 +120,7 @@ final class MembershipConfirmation {
         }
         boolean isCovered =
                 status.applied() >= needed
+                        || running.machine().awaitsVerdict()
                         || (!status.leading() && status.applied() >= status.decided());
         if (!running.machine().isOpen()) {
             outcome.completeExceptionally(

@@ -36,7 +36,7 @@ import java.util.function.Predicate;
  */
 public final class Survivors {
 
-    private static final GenerationMachine.Listener IGNORED =
+    static final GenerationMachine.Listener IGNORED =
             new GenerationMachine.Listener() {
                 @Override
                 public void closed(Closing closing) {}
@@ -354,7 +354,7 @@ public final class Survivors {
         return stored.enginesByLog().containsKey(GenerationStorage.of(generation.number(), group));
     }
 
-    private static LogFormat format(EngineProvider engine) {
+    static LogFormat format(EngineProvider engine) {
         String problem = "the log of engine '" + engine.name() + "' cannot be read without it";
         return engine.logFormat().orElseThrow(new ConsensusError.Invalid(problem)::asException);
     }

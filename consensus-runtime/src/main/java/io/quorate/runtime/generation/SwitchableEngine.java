@@ -326,6 +326,28 @@ public final class SwitchableEngine
                 : running.engine().snapshot();
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
+    public CompletionStage<Long> compact() {
+        RunningGeneration running = serving;
+        return running != null && running.engine() instanceof HostedEngine hosted
+                ? hosted.compact()
+                : snapshot();
+    }
+
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    public OwnHistory ownHistory() {
+        return new OwnHistory(factory);
+    }
+
     @Override
     public EngineStatus status() {
         return status(RunningGeneration::status);

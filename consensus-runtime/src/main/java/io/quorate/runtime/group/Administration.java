@@ -4,6 +4,7 @@ import io.quorate.api.BackupStatus;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.FailedCommands;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
@@ -19,6 +20,7 @@ import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.poll.Polls;
 import io.quorate.runtime.poll.Standstill;
+import io.quorate.runtime.verdict.Verdicts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -285,9 +287,30 @@ final class Administration implements GroupAdmin {
     }
 
     @Override
+    public FailedCommands failedCommands() {
+        return group.verdicts().map(Verdicts::failedCommands).orElse(FailedCommands.NONE);
+    }
+
+    @Override
     public CompletionStage<Void> rejectCommand(long position) {
-        return CompletableFuture.failedStage(
-                invalid("no command has failed at position " + position));
+        Verdicts verdicts = group.verdicts().orElse(null);
+        if (verdicts == null) {
+            return CompletableFuture.failedStage(
+                    invalid(
+                            "only a typed state machine, on an engine that can be changed, has its commands rejected"));
+        }
+        CompletionStage<Boolean> rejected =
+                polls.until(
+                        CHANGE_TIMEOUT,
+                        () ->
+                                verdicts.force(position)
+                                        .thenApply(
+                                                isDone -> Optional.of(true).filter(any -> isDone)),
+                        () ->
+                                timeout(
+                                        CHANGE_TIMEOUT,
+                                        "not all members that answer have failed at the command yet"));
+        return deliver(rejected.thenAccept(done -> {}));
     }
 
     @Override

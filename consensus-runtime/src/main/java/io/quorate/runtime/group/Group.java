@@ -47,8 +47,10 @@ import io.quorate.runtime.rejoin.JoinPointSource;
 import io.quorate.runtime.session.DatabaseOwner;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.runtime.session.SubmittedCommands;
+import io.quorate.runtime.session.Undo;
 import io.quorate.runtime.storage.FreeSpace;
 import io.quorate.runtime.support.StateFiles;
+import io.quorate.runtime.verdict.Verdicts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,6 +83,10 @@ public final class Group implements AutoCloseable {
 
     private final Optional<ReplicaSessions> sessions;
     private final Optional<Digests> digests;
+
+    /** Empty unless the state machine is a typed one, and the engine can be changed. */
+    private final Optional<Verdicts> verdicts;
+
     private final ConsensusEngine engine;
     private final Optional<SwitchableEngine> switchable;
     private final Generations generations;
@@ -141,6 +147,11 @@ public final class Group implements AutoCloseable {
         this.digests = sessions.map(created -> parts.add(newDigests(created, plan.digestInterval)));
         this.scheduled = plan.schedule.map(schedule -> parts.add(newBackup(schedule)));
 
+        this.verdicts =
+                plan.engines
+                        .flatMap(any -> sessions)
+                        .flatMap(ReplicaSessions::undo)
+                        .map(undo -> parts.add(newVerdicts(undo)));
         this.engine =
                 parts.add(plan.engine.apply(context.withStateMachine(outermostState()), plan));
         this.switchable =
@@ -164,6 +175,7 @@ public final class Group implements AutoCloseable {
         engine.addListener(snapshots);
         addConcerns(snapshots::concerns);
         digests.ifPresent(created -> addConcerns(created::concerns));
+        verdicts.ifPresent(created -> addConcerns(created::concerns));
         scheduled.ifPresent(backup -> addConcerns(backup::concerns));
         database.ifPresent(created -> addConcerns(created::concerns));
         watchProgress();
@@ -218,7 +230,27 @@ public final class Group implements AutoCloseable {
                 scheduled
                         .map(backup -> backup.record(state, SubmittedCommands::timeOf))
                         .orElse(state);
-        return database.map(created -> created.wrap(recorded)).orElse(recorded);
+        StateMachine owned = database.map(created -> created.wrap(recorded)).orElse(recorded);
+        return verdicts.map(created -> created.guard(owned)).orElse(owned);
+    }
+
+    private Verdicts newVerdicts(Undo undo) {
+        return new Verdicts(
+                new Verdicts.Parts(
+                        context,
+                        sessions.orElseThrow(),
+                        undo,
+                        this::switchable,
+                        lanes,
+                        calls,
+                        spools(),
+                        this::stopFor));
+    }
+
+    private SpoolFolder spools() {
+        return backupFolder
+                .map(folder -> new SpoolFolder(folder, () -> FreeSpace.spareBytes(folder)))
+                .orElse(SpoolFolder.NONE);
     }
 
     private final class Subject implements BackupSubject {
@@ -266,12 +298,7 @@ public final class Group implements AutoCloseable {
                 new Digests.Parts(
                         context,
                         created.stateMachine(),
-                        backupFolder
-                                .map(
-                                        folder ->
-                                                new SpoolFolder(
-                                                        folder, () -> FreeSpace.spareBytes(folder)))
-                                .orElse(SpoolFolder.NONE),
+                        spools(),
                         lanes,
                         calls,
                         () -> ServingLane.of(engine()),
@@ -306,6 +333,7 @@ public final class Group implements AutoCloseable {
         sessions.ifPresent(created -> created.start(engine));
         digests.ifPresent(created -> created.start(snapshotBytes()));
         calls.start();
+        verdicts.ifPresent(Verdicts::start);
         joinPoints.ifPresent(JoinPointSource::start);
         database.ifPresent(created -> created.start(engine));
         scheduled.ifPresent(backup -> backup.start(new Subject()));
@@ -385,6 +413,10 @@ public final class Group implements AutoCloseable {
     /** Empty without sessions: the server compares digests of its own. */
     public Optional<Digests> digests() {
         return digests;
+    }
+
+    Optional<Verdicts> verdicts() {
+        return verdicts;
     }
 
     /** Refuses the calls that an application's ports get for another cluster. */

@@ -335,6 +335,10 @@ final class CoreLoop<M> implements Loop<M> {
         put(snapshots.take(outcome));
     }
 
+    void dropTail() {
+        onLoop(() -> core.dropTail(effects));
+    }
+
     void runIfIdle(Runnable task) {
         onLoop(() -> pipeline.runIfIdle(task));
     }

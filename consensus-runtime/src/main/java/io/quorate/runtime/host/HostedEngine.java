@@ -6,6 +6,7 @@ import io.quorate.api.OperationProgress;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
@@ -25,6 +26,11 @@ public interface HostedEngine {
     void hurry();
 
     Listeners listeners();
+
+    /**
+     * Takes a snapshot, releases as much of the log as possible, and gives the snapshot's position.
+     */
+    CompletionStage<Long> compact();
 
     /**
      * The engine's status when it was last composed, for frequent callers. Its leader, members and

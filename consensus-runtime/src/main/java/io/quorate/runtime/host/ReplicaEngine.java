@@ -373,6 +373,21 @@ public final class ReplicaEngine<M>
         return outcome;
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
+    @Override
+    public CompletionStage<Long> compact() {
+        return snapshot()
+                .thenApply(
+                        position -> {
+                            Objects.requireNonNull(loop).dropTail();
+                            return position;
+                        });
+    }
+
     private @Nullable CoreLoop<M> runningFor(Capability needed, CompletableFuture<?> outcome) {
         ConsensusError why = missing(needed);
         CoreLoop<M> running = loop;

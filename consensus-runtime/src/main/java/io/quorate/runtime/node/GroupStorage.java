@@ -105,8 +105,13 @@ final class GroupStorage implements HostedStorage {
 
     @Override
     public void putNote(int key, Bytes note) {
-        catalog.update(replica().group(), replica -> replica.withNote(key, note));
+        putNoteWithoutSync(key, note);
         catalog.awaitDurable();
+    }
+
+    @Override
+    public void putNoteWithoutSync(int key, Bytes note) {
+        catalog.update(replica().group(), replica -> replica.withNote(key, note));
     }
 
     @Override

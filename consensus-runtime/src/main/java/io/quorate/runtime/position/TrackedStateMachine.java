@@ -5,6 +5,7 @@ import io.quorate.api.Decision;
 import io.quorate.api.StateLock;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.host.apply.Holding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -55,13 +56,15 @@ final class TrackedStateMachine implements StateMachine {
 
     @Override
     public List<Bytes> apply(List<Decision> decisions) {
-        long last = decisions.get(decisions.size() - 1).position();
+        long last;
         List<Bytes> results;
         lock.lock();
         try {
             isBroken = true;
             results = state.apply(decisions);
             isBroken = false;
+            List<Decision> applied = Holding.applied(decisions, results);
+            last = applied.isEmpty() ? position : applied.get(applied.size() - 1).position();
             position = last;
         } finally {
             lock.unlock();

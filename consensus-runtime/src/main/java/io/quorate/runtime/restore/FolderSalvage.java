@@ -17,6 +17,7 @@ import io.quorate.runtime.node.StoppedReplica;
 import io.quorate.runtime.storage.SharedStorage;
 import io.quorate.runtime.storage.WalFolder;
 import io.quorate.runtime.storage.WalStorageProvider;
+import io.quorate.runtime.verdict.Docket;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,6 +56,7 @@ final class FolderSalvage {
             }
             logs.requireNoDivergence();
             Survivors survivors = logs.survivors();
+            state.setMarker(Docket.markerOf(logs.storagesOf(survivors), group.orElse(0)));
             BackupOrigin origin =
                     new BackupOrigin(
                             nodes.get(0).cluster(),

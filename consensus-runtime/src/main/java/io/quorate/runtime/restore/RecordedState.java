@@ -1,6 +1,7 @@
 package io.quorate.runtime.restore;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
 import io.quorate.api.support.PrivateFiles;
 import io.quorate.runtime.backup.BackupOrigin;
@@ -17,8 +18,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 /**
  * The state of an application's salvage, in a temporary file: a snapshot and the commands after it.
@@ -27,6 +30,7 @@ import java.util.UUID;
 final class RecordedState implements SalvageTarget, Closeable {
 
     private final Path file;
+    private UnaryOperator<List<Decision>> marker = UnaryOperator.identity();
     private OutputStream out = OutputStream.nullOutputStream();
     private StateWithCommands.Writer writer = new StateWithCommands.Writer(out);
 
@@ -35,11 +39,16 @@ final class RecordedState implements SalvageTarget, Closeable {
         PrivateFiles.createFile(file);
     }
 
+    /** Sets what marks the commands that the group has rejected. */
+    void setMarker(UnaryOperator<List<Decision>> verdicts) {
+        marker = verdicts;
+    }
+
     @Override
     public StateMachine emptied() throws IOException {
         out.close();
         out = new BufferedOutputStream(Files.newOutputStream(file));
-        writer = new StateWithCommands.Writer(out);
+        writer = new StateWithCommands.Writer(out, marker);
         return writer;
     }
 

@@ -266,6 +266,14 @@ public final class CallerRelay {
             throw CallerFailure.unknown(
                     CallerFailure.Code.OUT_OF_ORDER, "the command before this one is missing");
         }
+        if (kind == Outcome.Kind.SHED) {
+            // The one code by which clients know an overload that their session has recorded.
+            throw new CallerFailure(
+                    CallerFailure.Code.TOO_MANY_KEYS,
+                    SkippedSteps.SHED.message(),
+                    SkippedSteps.SHED,
+                    false);
+        }
         if (kind == Outcome.Kind.RETRY || key == null) {
             throw CallerFailure.unknown(
                     CallerFailure.Code.UNAVAILABLE,

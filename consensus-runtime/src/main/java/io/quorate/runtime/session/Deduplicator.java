@@ -134,6 +134,11 @@ final class Deduplicator {
             onPlainCommands();
             return resultsOf(decisions.subList(0, SessionCommand.countPlain(decisions)), state);
         }
+        if (RejectedCommand.isOne(first.command())) {
+            RejectedCommand rejected = RejectedCommand.decode(first.command());
+            context.skipped().add(first.position(), rejected);
+            return List.of(applyWithin(first, rejected.command(), state));
+        }
         if (ContextCommand.isOne(first.command())) {
             return List.of(applyToContext(first, state));
         }
@@ -273,14 +278,17 @@ final class Deduplicator {
             return List.of(Outcome.of(Outcome.Kind.OUT_OF_ORDER).encode());
         }
         SessionCommand.Key key = call.key();
-        List<Bytes> outcomes =
-                key == null
-                        ? executeRun(
-                                call,
-                                decisions.subList(0, runLength(call, session, decisions)),
-                                state)
-                        : List.of(
-                                executeOnce(key, SessionCommand.Call.unwrap(decision, key), state));
+        List<Bytes> outcomes;
+        if (context.skipped().sheds(decision.position())
+                && !(key != null && keys.contains(key.name()))) {
+            outcomes = List.of(Outcome.of(Outcome.Kind.SHED).encode());
+        } else if (key == null) {
+            outcomes =
+                    executeRun(
+                            call, decisions.subList(0, runLength(call, session, decisions)), state);
+        } else {
+            outcomes = List.of(executeOnce(key, SessionCommand.Call.unwrap(decision, key), state));
+        }
         for (int i = 0; i < outcomes.size(); i++) {
             sessions.addOutcome(call.session(), call.sequence() + i, outcomes.get(i));
             rows.putOutcome(call.session(), call.sequence() + i, outcomes.get(i));

@@ -81,6 +81,12 @@ final class DurableSessions implements StateMachine {
         hasOtherWriter = !StateVersion.of(stored).equals(context.own());
     }
 
+    /** Returns the sessions to the last commit, after the state has been rolled back. */
+    void reload() {
+        rows.takeChanges();
+        load(state.sessionRows());
+    }
+
     @Override
     public long lastApplied() {
         return state.lastApplied();

@@ -119,6 +119,10 @@ final class IdempotencyKeys {
         }
     }
 
+    boolean contains(Bytes name) {
+        return byName.get(name) != null;
+    }
+
     /** Returns the encoded outcome for a key. Only the key's first use calls {@code execute}. */
     Bytes executeOnce(
             SessionCommand.Key key, Bytes command, long nowMillis, Supplier<Bytes> execute) {

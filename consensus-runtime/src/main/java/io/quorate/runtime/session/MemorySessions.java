@@ -49,7 +49,8 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
 
     @Override
     public List<Bytes> apply(List<Decision> decisions) {
-        if (SessionCommand.countPlain(decisions) == decisions.size()) {
+        if (SessionCommand.countPlain(decisions) == decisions.size()
+                && !deduplicator.context().skipped().sheds(decisions.get(0).position())) {
             deduplicator.onPlainCommands();
             return execute(decisions);
         }
@@ -81,7 +82,9 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
     @Override
     public StateSnapshot prepareSnapshot() {
         StateSnapshot snapshot = state.prepareSnapshot();
-        return deduplicator.isInUse() || deduplicator.context().own().isDeclared()
+        return deduplicator.isInUse()
+                        || deduplicator.context().own().isDeclared()
+                        || deduplicator.context().skipped().row().isPresent()
                 ? new WithRows(
                         Math.max(lastSessionCommand, snapshot.position()),
                         deduplicator.captureRows(),

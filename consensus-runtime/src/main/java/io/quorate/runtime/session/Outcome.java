@@ -29,7 +29,12 @@ record Outcome(Kind kind, Bytes detail) {
         /** An ordered call has not run, since the one before it is missing. */
         OUT_OF_ORDER,
         /** The group has reached its limit of remote callers' sessions. */
-        TOO_MANY_SESSIONS
+        TOO_MANY_SESSIONS,
+
+        /**
+         * The command has followed a flood of failing ones, and has not run. This outcome is final.
+         */
+        SHED
     }
 
     private static final List<Kind> KINDS = List.of(Kind.values());

@@ -44,6 +44,11 @@ final class OwnCommands implements Deduplicator.Listener, ReplicaPositions.Liste
         }
     }
 
+    /** Forgets the outcomes of a batch that is undone. */
+    void discardBatch() {
+        reports.clear();
+    }
+
     @Override
     public void onApplied(long index) {
         reports.forEach(Runnable::run);

@@ -1,5 +1,6 @@
 package io.quorate.runtime.session;
 
+import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.ApplicationCode;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
@@ -78,6 +79,9 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     private final PeerClocks clocks;
     private final ReplicaPositions positions;
 
+    /** Empty unless the state machine is a typed one. */
+    private final Optional<Undo> undo;
+
     /**
      * Whether the state machine has kept its state over a restart, but is not a {@link
      * DurableStateMachine}, and so cannot store sessions.
@@ -89,6 +93,8 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
     /** The error for requests between {@link #suspend} and {@link #resume}. */
     private volatile @Nullable ConsensusError suspension;
+
+    private volatile boolean isShedding;
 
     private @Nullable ConsensusError failure;
 
@@ -170,11 +176,21 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         deduplicator.keys().heap()::isUsed);
         rememberOrder();
         listenToCallers();
+        StateMachine withSessions =
+                code.get(() -> wrap(state, rows, deduplicator, marker::set, owner));
+        this.undo =
+                state instanceof AbstractTypedStateMachine<?, ?> typed
+                        ? Optional.of(
+                                new Undo(
+                                        withSessions,
+                                        typed.commandUndo(),
+                                        deduplicator.context(),
+                                        this::discardBatch,
+                                        lanes::nanoTime))
+                        : Optional.empty();
         this.positions =
                 new ReplicaPositions(
-                        code.wrap(
-                                code.get(
-                                        () -> wrap(state, rows, deduplicator, marker::set, owner))),
+                        code.wrap(undo.isPresent() ? undo.get() : withSessions),
                         new HistoryNames(historyIds, lanes::nanoTime),
                         lanes,
                         limits.timeout(),
@@ -196,6 +212,34 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                     + " A state that survives restarts must be a DurableStateMachine")
                     .asException();
         }
+    }
+
+    private void discardBatch() {
+        own.discardBatch();
+        deduplicator.context().feed().discardBatch();
+    }
+
+    /**
+     * Empty unless the state machine is a typed one. Internal.
+     *
+     * @hidden
+     */
+    public Optional<Undo> undo() {
+        return undo;
+    }
+
+    /**
+     * Sets whether new commands are refused, after a flood of failing ones. Internal.
+     *
+     * @hidden
+     */
+    public void setShedding(boolean sheds) {
+        isShedding = sheds;
+    }
+
+    /** Why new commands are refused at present; null if they are not. */
+    private @Nullable ConsensusError pauseOfCommands() {
+        return isShedding ? SkippedSteps.SHED : suspension;
     }
 
     /** Once calls are ordered they stay so, also if a member is down when this replica starts. */
@@ -533,7 +577,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         if (!hasSubmitted) {
             hasSubmitted = true;
         }
-        ConsensusError suspended = suspension;
+        ConsensusError suspended = pauseOfCommands();
         if (suspended != null) {
             return suspended;
         }
@@ -557,7 +601,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
     @Override
     public CompletionStage<ProposalResult> propose(Bytes command) {
-        ConsensusError suspended = suspension;
+        ConsensusError suspended = pauseOfCommands();
         if (suspended != null) {
             return CompletableFuture.completedFuture(new ProposalResult.Refused(suspended));
         }
@@ -695,6 +739,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         }
         deduplicator.keys().heap().detach();
         deduplicator.context().feed().close();
+        undo.ifPresent(Undo::close);
         lanes.close();
     }
 

@@ -59,6 +59,7 @@ final class ReplicatedContext implements GroupContext {
     private final LongSupplier timeMillis;
     private final TimerTable timers;
     private final Feed feed;
+    private final SkippedSteps skipped;
     private volatile Listener listener = new Listener() {};
     private volatile VersionTable versions = VersionTable.NONE;
     private volatile long firstDueMillis = TimerTable.NEVER;
@@ -67,6 +68,7 @@ final class ReplicatedContext implements GroupContext {
     private @Nullable Thread applying;
 
     private long position;
+    private Step lastTimer = Step.NONE;
 
     /** See {@link ContextCommand.Stamp#latestMillis}; 0 for a command without a stamp. */
     private long latestMillis;
@@ -82,6 +84,7 @@ final class ReplicatedContext implements GroupContext {
         this.rows = rows;
         this.timeMillis = timeMillis;
         this.timers = new TimerTable(rows);
+        this.skipped = new SkippedSteps(rows);
         this.feed = code.get(() -> Feed.of(state));
     }
 
@@ -151,8 +154,31 @@ final class ReplicatedContext implements GroupContext {
 
     // ---- applying ----
 
-    /** Lets {@code machine} execute decisions: one by one if it has a context, else as a batch. */
+    SkippedSteps skipped() {
+        return skipped;
+    }
+
+    /** The timer that has begun last. */
+    Step lastTimer() {
+        return lastTimer;
+    }
+
+    /** Lets {@code machine} execute the decisions, but for those that a verdict skips. */
     List<Bytes> execute(List<Decision> decisions, Function<List<Decision>, List<Bytes>> machine) {
+        if (skipped.resultAt(decisions.get(0).position()) == null) {
+            return executeAll(decisions, machine);
+        }
+        List<Bytes> results = new ArrayList<>(decisions.size());
+        for (Decision decision : decisions) {
+            Bytes given = skipped.resultAt(decision.position());
+            results.addAll(given == null ? executeAll(List.of(decision), machine) : List.of(given));
+        }
+        return results;
+    }
+
+    /** One by one if the state machine has a context, else as a batch. */
+    private List<Bytes> executeAll(
+            List<Decision> decisions, Function<List<Decision>, List<Bytes>> machine) {
         List<Bytes> results =
                 own.isDeclared() ? executeEach(decisions, machine) : machine.apply(decisions);
         feed.onExecuted(decisions, results);
@@ -216,7 +242,8 @@ final class ReplicatedContext implements GroupContext {
         long now = timeMillis.getAsLong();
         for (int i = 0; i < countMax && timers.firstDueMillis() <= now; i++) {
             Bytes name = timers.takeFirst(now);
-            if (name != null) {
+            if (name != null && !skipped.skipsTimer(at, i)) {
+                lastTimer = new Step(at, i);
                 enter(at, () -> ((VersionedStateMachine) state).applyGroupTimer(name.toUtf8()));
                 feed.onTimer(at, name);
             }
@@ -255,6 +282,7 @@ final class ReplicatedContext implements GroupContext {
     Supplier<Stream<Map.Entry<Bytes, Bytes>>> captureRows() {
         List<Map.Entry<Bytes, Bytes>> captured = new ArrayList<>();
         own.encode().ifPresent(row -> captured.add(Map.entry(SessionRows.WRITER_KEY, row)));
+        skipped.row().ifPresent(row -> captured.add(Map.entry(SessionRows.REJECTION_KEY, row)));
         if (versions.hasBegun()) {
             captured.add(Map.entry(SessionRows.VERSIONS_KEY, versions.encode()));
         }
@@ -266,6 +294,8 @@ final class ReplicatedContext implements GroupContext {
     void load(Map<Bytes, Bytes> stored) {
         versions = VersionTable.of(stored);
         timers.load(stored);
+        skipped.load(stored);
+        latestMillis = 0;
         publishFirstDue();
         listener.onVersions();
     }

@@ -46,6 +46,9 @@ final class SessionRows implements SessionTable.Changes {
     /** The key of the {@link StateVersion}. Builds without versions ignore this row. */
     static final Bytes WRITER_KEY = Bytes.wrap(new byte[] {'w'});
 
+    /** The key of the {@link SkippedSteps}. Release 0.6.0 ignores this row. */
+    static final Bytes REJECTION_KEY = Bytes.wrap(new byte[] {'r'});
+
     private static final Bytes KEY_PREFIX = Bytes.wrap(new byte[] {KEY});
     private static final Bytes TIMER_PREFIX = Bytes.wrap(new byte[] {TIMER});
     private static final byte VERSION = 1;
@@ -202,6 +205,12 @@ final class SessionRows implements SessionTable.Changes {
         putTime(timeMillis, true);
         if (tracksChanges) {
             changed.put(VERSIONS_KEY, Optional.of(versions.encode()));
+        }
+    }
+
+    void putRejection(Bytes row) {
+        if (tracksChanges) {
+            changed.put(REJECTION_KEY, Optional.of(row));
         }
     }
 

@@ -166,7 +166,9 @@ final class Submission {
 
     /** Completes the command with a final outcome. */
     void complete(Outcome outcome) {
-        if (key == null || outcome.kind() == Outcome.Kind.APPLIED) {
+        if (outcome.kind() == Outcome.Kind.SHED) {
+            fail(SkippedSteps.SHED);
+        } else if (key == null || outcome.kind() == Outcome.Kind.APPLIED) {
             recipient.complete(outcome.detail());
         } else {
             fail(key.errorOf(outcome.kind()));

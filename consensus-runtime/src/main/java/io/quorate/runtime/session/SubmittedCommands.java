@@ -26,6 +26,9 @@ public final class SubmittedCommands {
     }
 
     private static long millisOfMarked(Bytes command) {
+        if (RejectedCommand.isOne(command)) {
+            return timeOf(RejectedCommand.decode(command).command()).orElse(0);
+        }
         if (!ContextCommand.isOne(command)) {
             return SessionCommand.decode(command) instanceof SessionCommand.Call call
                     ? call.timeMillis()
@@ -49,6 +52,9 @@ public final class SubmittedCommands {
     public static Optional<Bytes> contentOf(Bytes command) {
         if (!SessionCommand.isMarked(command)) {
             return Optional.of(command);
+        }
+        if (RejectedCommand.isOne(command)) {
+            return contentOf(RejectedCommand.decode(command).command());
         }
         if (!ContextCommand.isOne(command)) {
             return SessionCommand.decode(command) instanceof SessionCommand.Call call

@@ -448,7 +448,7 @@ final class Submitter {
                             actions);
                     return;
                 }
-                case APPLIED, KEY_REUSED, TOO_MANY_KEYS -> {
+                case APPLIED, KEY_REUSED, TOO_MANY_KEYS, SHED -> {
                     open.finish(sequence, outcome.detail().size(), view.atNanos());
                     open.confirm(view.timestamp().orElse(0));
                     lastRefusal = "";

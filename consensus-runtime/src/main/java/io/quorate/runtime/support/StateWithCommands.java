@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * The state in an application's backup. It is a snapshot and the commands after it, so that a tool
@@ -88,6 +89,7 @@ public final class StateWithCommands {
      */
     public static final class Writer implements StateMachine {
         private final DataOutputStream out;
+        private final UnaryOperator<List<Decision>> filter;
         private boolean hasBegun;
         private long position;
         private long lastApplied;
@@ -96,7 +98,13 @@ public final class StateWithCommands {
          * @param out buffered by the caller; not closed here
          */
         public Writer(OutputStream out) {
+            this(out, UnaryOperator.identity());
+        }
+
+        /** As the other constructor, but each batch is written as {@code filter} returns it. */
+        public Writer(OutputStream out, UnaryOperator<List<Decision>> filter) {
             this.out = new DataOutputStream(out);
+            this.filter = filter;
         }
 
         @Override
@@ -126,7 +134,7 @@ public final class StateWithCommands {
         public List<Bytes> apply(List<Decision> decisions) {
             try {
                 begin();
-                for (Decision decision : decisions) {
+                for (Decision decision : filter.apply(decisions)) {
                     out.writeLong(decision.position());
                     out.writeLong(decision.epoch());
                     Fields.bytes(out, decision.command());

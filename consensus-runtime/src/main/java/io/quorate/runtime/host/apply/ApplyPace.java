@@ -66,6 +66,13 @@ public final class ApplyPace {
         return wasPaced;
     }
 
+    /**
+     * Runs an action on the loop lane, after which the pipeline advances. Any thread may call this.
+     */
+    void onLoop(Runnable action) {
+        onLoop.accept(action);
+    }
+
     /** Records how long a batch took, with its wait for a thread. */
     void onBatch(long decisions, long nanos) {
         long wantedNanos = decisions < HEAVY_DECISIONS ? 0 : GAP_FACTOR * nanos;

@@ -13,6 +13,7 @@ import io.quorate.runtime.support.Attempt;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.ObjIntConsumer;
@@ -40,6 +41,9 @@ public final class ApplyPipeline {
 
     private record Batch(List<Item> items, long upTo) {}
 
+    /** The end of a batch that the state machine is {@link Holding}. */
+    private record Held(List<Item> items, CompletionStage<?> release) {}
+
     private final GuardedStateMachine stateMachine;
     private final Lanes lanes;
     private final ApplyPace pace;
@@ -56,6 +60,10 @@ public final class ApplyPipeline {
     private long handedOverNanos;
     private long applied;
     private boolean busy;
+    private boolean isHeld;
+
+    /** Set on the apply lane before a batch is reported, and cleared on the loop lane. */
+    private volatile @Nullable Held held;
 
     /** Set on the loop lane, and cleared on the apply lane. */
     private volatile boolean hasTask;
@@ -159,7 +167,10 @@ public final class ApplyPipeline {
      */
     public void advance(boolean isAwaited, long positionMax) {
         long last = Math.min(decided, positionMax);
-        if (busy || handedOver >= last || (!isAwaited && pace.holds(queue.size(), queuedBytes))) {
+        if (busy
+                || isHeld
+                || handedOver >= last
+                || (!isAwaited && pace.holds(queue.size(), queuedBytes))) {
             return;
         }
         Batch batch = nextBatch(last);
@@ -207,10 +218,26 @@ public final class ApplyPipeline {
                 upTo,
                 handedOver);
         busy = false;
+        requeueHeld(upTo);
         pace.onBatch(upTo - applied, lanes.nanoTime() - handedOverNanos);
         boolean hasAdvanced = upTo > applied;
         applied = Math.max(applied, upTo);
         return hasAdvanced;
+    }
+
+    private void requeueHeld(long reached) {
+        Held rest = held;
+        if (rest == null) {
+            return;
+        }
+        held = null;
+        isHeld = true;
+        handedOver = reached;
+        for (int i = rest.items().size() - 1; i >= 0; i--) {
+            queue.addFirst(rest.items().get(i));
+            queuedBytes += queue.getFirst().decision().command().size();
+        }
+        rest.release().thenRun(() -> pace.onLoop(() -> isHeld = false));
     }
 
     /** Records that a snapshot has moved the state machine to {@code position}. Loop lane only. */
@@ -250,16 +277,23 @@ public final class ApplyPipeline {
                 Attempt.run(
                         () -> {
                             applyNew(batch.items());
-                            if (stateMachine.lastApplied() < batch.upTo()) {
-                                stateMachine.skipTo(batch.upTo());
+                            if (stateMachine.lastApplied() < reachedIn(batch)) {
+                                stateMachine.skipTo(reachedIn(batch));
                             }
                         },
                         failure -> failed(batch, FutureFailure.of(failure)));
-        if (done) {
+        if (done && held == null) {
             cost.onBatch(
                     batch.items().size(), beganNanos - queuedNanos, lanes.nanoTime() - beganNanos);
-            onApplied.accept(batch.upTo());
         }
+        if (done) {
+            onApplied.accept(reachedIn(batch));
+        }
+    }
+
+    private long reachedIn(Batch batch) {
+        Held rest = held;
+        return rest == null ? batch.upTo() : rest.items().get(0).decision().position() - 1;
     }
 
     private void failed(Batch batch, Throwable failure) {
@@ -303,20 +337,30 @@ public final class ApplyPipeline {
         for (Item item : items) {
             decisions.add(item.decision());
         }
-        List<Bytes> results = stateMachine.apply(decisions);
+        Holding.Applied applied = stateMachine.applyUntilHeld(decisions);
+        List<Bytes> results = applied.results();
+        CompletionStage<?> release = applied.release();
         Invariant.check(
-                results.size() == decisions.size(),
+                release == null
+                        ? results.size() == decisions.size()
+                        : results.size() < decisions.size(),
                 "the state machine returned %d results for %d decisions",
                 results.size(),
                 decisions.size());
-        lastPassed = decisions.get(decisions.size() - 1).position();
+        if (release != null) {
+            held = new Held(items.subList(results.size(), items.size()), release);
+        }
+        if (results.isEmpty()) {
+            return;
+        }
+        lastPassed = decisions.get(results.size() - 1).position();
         long contained = stateMachine.lastApplied();
         Invariant.check(
                 contained >= lastPassed,
                 "the state machine has applied position %d, but reports position %d",
                 lastPassed,
                 contained);
-        announceResults(items);
+        announceResults(items.subList(0, results.size()));
         for (int from = 0; from < results.size(); from += BURST_RESULTS_MAX) {
             int first = from;
             int end = Math.min(results.size(), from + BURST_RESULTS_MAX);

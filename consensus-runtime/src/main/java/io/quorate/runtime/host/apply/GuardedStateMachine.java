@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,10 +67,18 @@ public final class GuardedStateMachine implements StateMachine, InitialData.Sour
 
     @Override
     public List<Bytes> apply(List<Decision> decisions) {
+        return applying(() -> state.apply(decisions));
+    }
+
+    Holding.Applied applyUntilHeld(List<Decision> decisions) {
+        return applying(() -> Holding.apply(state, decisions));
+    }
+
+    private <T> T applying(Supplier<T> call) {
         enter();
         CommandBoundary.observe(onBoundary);
         try {
-            return state.apply(decisions);
+            return call.get();
         } finally {
             CommandBoundary.observe(null);
             leave();

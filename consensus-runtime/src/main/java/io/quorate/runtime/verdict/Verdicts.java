@@ -1,0 +1,668 @@
+package io.quorate.runtime.verdict;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Concern;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.DurableStateMachine;
+import io.quorate.api.EngineContext;
+import io.quorate.api.EngineEvent;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.FailedCommands;
+import io.quorate.api.Membership;
+import io.quorate.api.NodeId;
+import io.quorate.api.StateMachine;
+import io.quorate.api.support.SpoolFolder;
+import io.quorate.runtime.digest.DivergenceMark;
+import io.quorate.runtime.generation.Generation;
+import io.quorate.runtime.generation.HostedStorage;
+import io.quorate.runtime.generation.SwitchableEngine;
+import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.poll.Alarm;
+import io.quorate.runtime.session.ReplicaSessions;
+import io.quorate.runtime.session.Step;
+import io.quorate.runtime.session.Undo;
+import io.quorate.runtime.support.Attempt;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One replica's part in rejecting the steps that fail at every member. Whenever something has
+ * happened, it {@linkplain #review reviews} its standing by the rules of a {@link Hearing}. It runs
+ * on the group's storage lane, except where a method says otherwise. Internal.
+ *
+ * <p>Invariant: a report or a verdict is durable before a peer or the state sees it.
+ *
+ * @hidden
+ */
+public final class Verdicts implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Verdicts.class);
+
+    /** Beyond twice as many, the older verdicts are forgotten once a snapshot covers them. */
+    private static final int VERDICTS_KEPT = 64;
+
+    /** With so many, since snapshots fail, a further failure stops the replica. */
+    private static final int VERDICTS_MAX = 1_024;
+
+    private static final long POLL_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long POLL_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+
+    /** How long a report waits for a peer that has had this release when it was last heard. */
+    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CONCERN_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    /**
+     * What the replica's group provides. Internal.
+     *
+     * @param engine is asked only once the replica starts
+     * @param spools takes the copies of a state that is loaded
+     * @hidden
+     */
+    public record Parts(
+            EngineContext context,
+            ReplicaSessions sessions,
+            Undo undo,
+            Supplier<SwitchableEngine> engine,
+            Lanes lanes,
+            PeerCalls calls,
+            SpoolFolder spools,
+            Consumer<ConsensusError> stop) {}
+
+    /**
+     * A failure of this run, until it has an outcome.
+     *
+     * @param members those that a report of it will count at least
+     */
+    private record Trial(
+            Undo.Failure failure,
+            Verdict proposed,
+            boolean isSure,
+            Membership members,
+            long sinceNanos) {}
+
+    private record Rejection(Verdict verdict, long count, long atNanos) {}
+
+    private final Parts parts;
+    private final NodeId self;
+    private final Lanes lanes;
+    private final Standing standing;
+    private final Peers peers;
+    private final Alarm alarm;
+    private final UndoBudget budget = new UndoBudget();
+    private final AtomicBoolean isReviewDue = new AtomicBoolean();
+
+    /** A replica that has stopped at a report cannot have applied anything beyond it. */
+    private final boolean hasStoppedAtReport;
+
+    private volatile boolean isRunning;
+    private volatile @Nullable Wait wait;
+    private volatile @Nullable Rejection lastRejection;
+
+    private volatile @Nullable Trial trial;
+
+    private Step lastLogged = Step.NONE;
+    private boolean hasNews;
+    private long pollNanos = POLL_NANOS_MIN;
+    private long nextPollNanos;
+
+    /** The newest verdict after which a snapshot has begun. */
+    private Step compacted;
+
+    /** Guarded by this, as the stored docket is. */
+    private boolean isClosed;
+
+    public Verdicts(Parts parts) {
+        Docket stored = Docket.read(parts.context.storage(), parts.context.group());
+        this.parts = parts;
+        this.self = parts.context.self();
+        this.lanes = parts.lanes;
+        this.standing = new Standing(stored);
+        this.hasStoppedAtReport = stored.report != null;
+        this.compacted = stored.newest();
+        this.alarm = new Alarm(lanes, this::reviewSoon);
+        this.peers =
+                new Peers(parts.calls, this::onLane, () -> standing.docket().newest(), new Heard());
+        peers.serve(this::testify);
+        parts.undo.setHistory(
+                (state, position) ->
+                        parts.spools.during(
+                                () -> {
+                                    engine().ownHistory()
+                                            .replay(
+                                                    state,
+                                                    position,
+                                                    standing.permit().docket()::mark);
+                                    return state;
+                                }));
+    }
+
+    /** The state machine for the engine. */
+    public StateMachine guard(StateMachine state) {
+        return new VerdictGate(state, parts.undo, standing, this::reviewSoon);
+    }
+
+    /** Call it once the engine and the calls have started. */
+    public void start() {
+        engine().addListener(this::onEvent);
+        nextPollNanos = lanes.nanoTime();
+        isRunning = true;
+        if (standing.isHeld() || hasStoppedAtReport) {
+            reviewSoon();
+        }
+    }
+
+    private void onEvent(EngineEvent event) {
+        boolean matters =
+                event.kind() == EngineEvent.Kind.LEADER_CHANGED
+                        || event.kind() == EngineEvent.Kind.MEMBERSHIP_CHANGED;
+        if (matters && (standing.isHeld() || !standing.permit().docket().verdicts.isEmpty())) {
+            onLane(this::onNews);
+        }
+    }
+
+    private SwitchableEngine engine() {
+        return parts.engine.get();
+    }
+
+    // ---- any thread ----
+
+    private Testimony testify(NodeId asker, Step newest) {
+        // In this order, so that a report which the answer lacks has at least these members.
+        EngineStatus status = engine().lastStatus();
+        Standing.Permit permit = standing.permit();
+        Docket docket = standing.docket().since(newest);
+        Trial open = trial;
+        boolean isCounted =
+                permit.failure() == null
+                        || docket.report != null
+                        || (open != null && open.members.contains(asker));
+        boolean runs = status.health() == EngineStatus.Health.RUNNING;
+        return new Testimony(
+                docket,
+                permit.isInformed(),
+                runs && isCounted && status.membership().contains(asker),
+                status.failure().isPresent());
+    }
+
+    /** As {@link io.quorate.api.GroupAdmin#failedCommands}. */
+    public FailedCommands failedCommands() {
+        Optional<Rejection> last = Optional.ofNullable(lastRejection);
+        Optional<Wait> waiting = Optional.ofNullable(wait);
+        return new FailedCommands(
+                last.map(Rejection::count).orElse(0L),
+                last.map(each -> each.verdict.failure()),
+                waiting.map(each -> each.failed().failure()),
+                waiting.map(Wait::nodes).orElse(List.of()));
+    }
+
+    public List<Concern> concerns() {
+        Wait waiting = wait;
+        Rejection last = lastRejection;
+        if (waiting != null) {
+            return List.of(waiting.concernOf(self));
+        }
+        if (last == null || lanes.nanoTime() - last.atNanos > CONCERN_NANOS) {
+            return List.of();
+        }
+        return List.of(
+                new Concern(
+                        "command-rejected",
+                        "node " + self + " has skipped " + describe(last.verdict),
+                        "find its stack trace in the log, and mend the code or the caller",
+                        ""));
+    }
+
+    private static String describe(Verdict verdict) {
+        return "the command at position %s, which the group has rejected after %s"
+                .formatted(verdict.step().position(), Wait.quoted(verdict));
+    }
+
+    /**
+     * Takes one step towards {@link io.quorate.api.GroupAdmin#rejectCommand}, and completes with
+     * whether the command is rejected.
+     */
+    public CompletionStage<Boolean> force(long position) {
+        return CompletableFuture.supplyAsync(() -> forceNow(position), lanes::storage);
+    }
+
+    private void reviewSoon() {
+        if (isRunning && !isReviewDue.getAndSet(true)) {
+            onLane(this::review);
+        }
+    }
+
+    private void onLane(Runnable task) {
+        lanes.storage(() -> Attempt.run(task::run, this::onTrouble));
+    }
+
+    // ---- the lane ----
+
+    /** A full disk only postpones a report or a verdict. */
+    private void onTrouble(Throwable trouble) {
+        ConsensusError error =
+                trouble instanceof ConsensusException known
+                        ? known.error()
+                        : new ConsensusError.InvariantBroken(trouble.toString());
+        if (error instanceof ConsensusError.DiskFull) {
+            alarm.ringWithin(RETRY_NANOS);
+        } else if (!(error instanceof ConsensusError.Closed)) {
+            stop(error, trouble);
+        }
+    }
+
+    private void stop(ConsensusError error, @Nullable Throwable cause) {
+        if (isRunning) {
+            isRunning = false;
+            wait = null;
+            LOG.error("node {}, group {}: {}", self, parts.context.group(), error.message(), cause);
+            parts.stop.accept(error);
+        }
+    }
+
+    private final class Heard implements Peers.Listener {
+
+        @Override
+        public void onHeard() {
+            review();
+        }
+
+        @Override
+        public void onNews(NodeId peer, Step newest) {
+            if (isRunning && (needsAnswers() || standing.docket().newest().isBefore(newest))) {
+                peers.ask(peer, false);
+            }
+        }
+    }
+
+    private void onNews() {
+        hasNews = true;
+        review();
+    }
+
+    private boolean needsAnswers() {
+        Standing.Permit permit = standing.permit();
+        return permit.failure() != null
+                || standing.docket().report != null
+                || (!permit.isInformed() && standing.isHeld());
+    }
+
+    private void review() {
+        isReviewDue.set(false);
+        // The failure first; see testify.
+        Undo.Failure failure = standing.permit().failure();
+        EngineStatus status = engine().status();
+        if (!isRunning || status.failure().isPresent()) {
+            wait = null;
+            return;
+        }
+        if (status.health() != EngineStatus.Health.RUNNING) {
+            // Between two engines, the status has no members.
+            alarm.ringWithin(POLL_NANOS_MIN);
+            return;
+        }
+
+        Hearing hearing = new Hearing(status, peers);
+        beginTrial(failure, status);
+        learn(hearing);
+        judge(hearing);
+        Step missed = standing.missed();
+        if (missed != null) {
+            stopAsDiverged(missed);
+        }
+        if (isRunning) {
+            wait = waitIn(hearing);
+            standing.setAwaitsVerdict(wait != null || isAbstaining(hearing));
+            compactIfDue();
+            poll(hearing);
+        }
+    }
+
+    private void beginTrial(Undo.@Nullable Failure failure, EngineStatus status) {
+        if (failure == null) {
+            trial = null;
+        }
+        if (failure == null || (trial != null && trial.failure.equals(failure))) {
+            return;
+        }
+        Step step = failure.step();
+        if (!step.equals(lastLogged)) {
+            lastLogged = step;
+            LOG.warn(
+                    "node {}, group {}: the command at position {} has failed, and is undone",
+                    self,
+                    parts.context.group(),
+                    step.position(),
+                    failure.thrown());
+        }
+        long now = lanes.nanoTime();
+        boolean isFlood = !failure.isShortage() && budget.spend(failure.nanos(), now);
+        long shedUpTo = isFlood ? Math.max(step.position(), status.decided()) : 0;
+        boolean isSure =
+                hasStoppedAtReport || step.position() > engine().ownHistory().inheritedPosition();
+        trial =
+                new Trial(
+                        failure,
+                        Verdict.of(step, failure.thrown(), shedUpTo),
+                        isSure,
+                        status.membership(),
+                        now);
+        peers.expire();
+        hasNews = true;
+    }
+
+    /** Takes over the peers' verdicts, and their successes where these let the state go on. */
+    private void learn(Hearing hearing) {
+        Docket own = standing.docket();
+        Docket merged = hearing.learn(own);
+        boolean isInformed = standing.permit().isInformed();
+        boolean informs = !isInformed && hearing.informs(merged);
+        boolean hasEndedReport = standing.permit().docket().report != null && merged.report == null;
+        boolean hasMoved = own.frontier.isBefore(merged.frontier);
+        if (own.newest().isBefore(merged.newest())
+                || hasEndedReport
+                || (hasMoved && trial != null)) {
+            store(merged);
+        } else if (hasMoved && !isInformed && !informs) {
+            // Nothing here needs to survive a crash.
+            standing.onStored(merged);
+        }
+        if (informs) {
+            standing.onInformed();
+        }
+    }
+
+    private void judge(Hearing hearing) {
+        decideOnTrial(hearing);
+
+        Docket own = standing.docket();
+        Report report = own.report;
+        if (report == null) {
+            return;
+        }
+        Report ofPeers = hearing.reportOfPeers(report.step());
+        Report merged = ofPeers == null ? report : report.merge(ofPeers);
+        if (hearing.confirms(merged) && isDecided(hearing.status())) {
+            store(own.withVerdict(merged.verdict()));
+            decideOnTrial(hearing);
+        } else if (!merged.equals(report)) {
+            store(own.withReport(merged, own.isSure));
+        }
+    }
+
+    /** Whether the members are decided. An engine shows new ones earlier, by their position. */
+    private boolean isDecided(EngineStatus status) {
+        long offset = engine().generation().map(Generation::versions).orElse(0L);
+        return status.membership().version() - offset <= status.decided();
+    }
+
+    /** Ends a trial that has an outcome, or reports its failure if that is allowed. */
+    private void decideOnTrial(Hearing hearing) {
+        Trial open = trial;
+        if (open == null) {
+            return;
+        }
+        Undo.Failure failure = open.failure;
+        Step step = failure.step();
+        Docket own = standing.docket();
+        long waitedNanos = lanes.nanoTime() - open.sinceNanos;
+        if (failure.isShortage()) {
+            if (step.position() < own.frontier.position()) {
+                stopAt(failure, "a peer has gone on");
+            } else if (waitedNanos >= Math.max(RETRY_NANOS, failure.nanos())) {
+                endTrial();
+            }
+        } else if (own.verdictOf(step) != null) {
+            endTrial();
+        } else if (step.isBefore(own.frontier)) {
+            stopAt(failure, "the command has succeeded at a peer, or here before a restart");
+        } else if (own.report == null && hasHeardReleases(hearing, waitedNanos)) {
+            if (!hearing.others(peers::isOlder).isEmpty()) {
+                stopAt(failure, "no command can be rejected while a member runs an older release");
+            } else if (own.verdicts.size() >= VERDICTS_MAX) {
+                stopAt(failure, "no further command can be rejected until a snapshot succeeds");
+            } else if (open.isSure || hearing.outweighsDoubt(step)) {
+                store(own.withReport(reportOf(open, hearing), open.isSure));
+            }
+        }
+    }
+
+    private void endTrial() {
+        trial = null;
+        standing.clearFailure();
+    }
+
+    /** Beside an older release, a report would keep mended code from applying the command. */
+    private boolean hasHeardReleases(Hearing hearing, long waitedNanos) {
+        return hearing.others(id -> peers.contact(id) == Peers.Contact.UNKNOWN).stream()
+                .allMatch(id -> peers.isCapable(id) && waitedNanos >= PATIENCE_NANOS);
+    }
+
+    private static Report reportOf(Trial open, Hearing hearing) {
+        long version = hearing.status().membership().version();
+        return new Report(open.proposed, version, hearing.members(), List.of(), false);
+    }
+
+    private void stopAt(Undo.Failure failure, String why) {
+        String detail =
+                failure.thrown() + "; " + why + ". Remove the cause, and start this replica again";
+        stop(new ConsensusError.ApplyFailed(failure.step().position(), detail), failure.thrown());
+    }
+
+    private void stopAsDiverged(Step missed) {
+        ConsensusError.Diverged error =
+                new ConsensusError.Diverged(missed.position(), Bytes.EMPTY, Bytes.EMPTY);
+        DivergenceMark mark = DivergenceMark.in(parts.context.storage(), parts.context.group());
+        Attempt.run(() -> mark.set(error), e -> LOG.error("the divergence cannot be recorded", e));
+        stop(
+                error,
+                new IllegalStateException(
+                        "it has applied a command that the group has rejected without it"));
+    }
+
+    private synchronized void store(Docket next) {
+        if (isClosed) {
+            throw new ConsensusError.Closed().asException();
+        }
+        parts.context.storage().putNote(Docket.keyOf(parts.context.group()), next.encode());
+        Docket before = standing.permit().docket();
+        Step awaited =
+                trial != null
+                        ? trial.failure.step()
+                        : before.report != null ? before.frontier : null;
+        Verdict verdict =
+                awaited == null || before.verdictOf(awaited) != null
+                        ? null
+                        : next.verdictOf(awaited);
+        if (verdict != null) {
+            onRejected(verdict);
+        }
+        standing.onStored(next);
+        hasNews = true;
+    }
+
+    private void onRejected(Verdict verdict) {
+        LOG.warn("node {}, group {}: skips {}", self, parts.context.group(), describe(verdict));
+        Rejection last = lastRejection;
+        lastRejection = new Rejection(verdict, last == null ? 1 : last.count + 1, lanes.nanoTime());
+        wait = null;
+        if (verdict.shedUpTo() > 0) {
+            parts.sessions.setShedding(true);
+            lanes.loopAfter(budget.pauseNanos(), () -> parts.sessions.setShedding(false));
+        }
+    }
+
+    private boolean forceNow(long position) {
+        Docket own = standing.docket();
+        Trial open = trial;
+        Wait waiting = wait;
+        if (waiting == null || waiting.failed().step().position() != position) {
+            if (own.verdicts.stream().anyMatch(each -> each.step().position() == position)) {
+                return true;
+            }
+            throw invalid(
+                    "node %s does not wait at position %s%s"
+                            .formatted(
+                                    self,
+                                    position,
+                                    waiting == null
+                                            ? ""
+                                            : ", but at " + waiting.failed().step().position()));
+        }
+        if (waiting.reason() == Wait.Reason.SHORTAGE || waiting.reason() == Wait.Reason.OLDER) {
+            throw invalid(waiting.concernOf(self).message());
+        }
+
+        Hearing hearing = new Hearing(engine().status(), peers);
+        if (!hearing.others(id -> peers.contact(id) == Peers.Contact.UNKNOWN).isEmpty()) {
+            return false;
+        }
+        List<NodeId> silent = hearing.silent();
+        if (!hearing.isMajority(id -> !silent.contains(id))) {
+            throw invalid(
+                    "a majority of the voters must have failed at the command, and these nodes are down: "
+                            + silent);
+        }
+        Report report =
+                own.report != null ? own.report : reportOf(Objects.requireNonNull(open), hearing);
+        Report forced = report.forcedWithout(silent);
+        if (!forced.equals(own.report)) {
+            LOG.warn(
+                    "node {} is asked to reject the command at position {}, without the nodes {}",
+                    self,
+                    position,
+                    silent);
+            store(own.withReport(forced, own.isSure));
+            reviewSoon();
+        }
+        return false;
+    }
+
+    private static ConsensusException invalid(String problem) {
+        return new ConsensusError.Invalid(problem).asException();
+    }
+
+    private @Nullable Wait waitIn(Hearing hearing) {
+        Docket own = standing.docket();
+        Trial open = trial;
+        if (own.report != null) {
+            List<NodeId> older = hearing.others(peers::isOlder);
+            return older.isEmpty()
+                    ? new Wait(
+                            own.report.verdict(), Wait.Reason.MEMBERS, hearing.awaited(own.report))
+                    : new Wait(own.report.verdict(), Wait.Reason.OLDER, older);
+        }
+        if (open == null) {
+            return null;
+        }
+        if (open.failure.isShortage()) {
+            return new Wait(open.proposed, Wait.Reason.SHORTAGE, List.of());
+        }
+        if (open.isSure) {
+            // Its report is about to be stored.
+            return null;
+        }
+        List<NodeId> silent = hearing.others(id -> peers.testimony(id) == null);
+        return !silent.isEmpty()
+                ? new Wait(open.proposed, Wait.Reason.MEMBERS, silent)
+                : new Wait(open.proposed, Wait.Reason.DOUBT, hearing.doubtful(open.failure.step()));
+    }
+
+    private boolean isAbstaining(Hearing hearing) {
+        return !standing.permit().isInformed()
+                && hearing.reportOfPeers(standing.docket().frontier) != null;
+    }
+
+    /**
+     * Takes a snapshot after a verdict, so that the next failure of a state in memory replays
+     * little, and so that old verdicts can be forgotten: no peer then gets their commands from this
+     * log.
+     */
+    private void compactIfDue() {
+        Docket own = standing.docket();
+        boolean isInMemory = !(parts.context.stateMachine() instanceof DurableStateMachine);
+        if (compacted.isBefore(own.newest())
+                && !own.verdicts.isEmpty()
+                && own.newest().position() <= standing.position()
+                && (isInMemory || own.verdicts.size() > VERDICTS_KEPT)) {
+            compacted = own.newest();
+            engine().compact().thenAccept(position -> onLane(() -> forgetUpTo(position)));
+        }
+    }
+
+    private void forgetUpTo(long snapshotPosition) {
+        Docket own = standing.docket();
+        if (own.verdicts.size() > 2 * VERDICTS_KEPT) {
+            store(own.keeping(VERDICTS_KEPT, snapshotPosition));
+        }
+    }
+
+    /** Asks the peers whose answers are needed, and those that may lack the newest verdict. */
+    private void poll(Hearing hearing) {
+        Docket own = standing.docket();
+        boolean needsAll = needsAnswers();
+        List<NodeId> due =
+                hearing.witnesses().stream().filter(id -> needsAll || mayLack(id, own)).toList();
+        long now = lanes.nanoTime();
+        if (hasNews || now - nextPollNanos >= 0) {
+            for (NodeId id : due) {
+                if (hasNews || !peers.isAsked(id)) {
+                    peers.ask(id, hasNews || mayLack(id, own));
+                }
+            }
+            pollNanos = hasNews ? POLL_NANOS_MIN : Math.min(POLL_NANOS_MAX, 2 * pollNanos);
+            nextPollNanos = now + pollNanos;
+            hasNews = false;
+        }
+        if (needsAll || !due.isEmpty()) {
+            alarm.ringWithin(nextPollNanos - now);
+        }
+    }
+
+    private boolean mayLack(NodeId peer, Docket own) {
+        Testimony testimony = peers.testimony(peer);
+        return !own.verdicts.isEmpty()
+                && !peers.isOlder(peer)
+                && (testimony == null || testimony.docket().newest().isBefore(own.newest()));
+    }
+
+    /**
+     * Records how far the state has come, so that no later run takes a command that has succeeded
+     * here for one that has only failed. Call it on any thread, after the engine is closed.
+     */
+    @Override
+    public synchronized void close() {
+        boolean wasOpen = !isClosed;
+        isClosed = true;
+        isRunning = false;
+        wait = null;
+        Docket last = standing.docket();
+        if (wasOpen && standing.position() > 0) {
+            Attempt.run(
+                    () -> storeAtClose(last),
+                    e -> LOG.debug("the applied position is not recorded", e));
+        }
+    }
+
+    private void storeAtClose(Docket last) {
+        int key = Docket.keyOf(parts.context.group());
+        if (parts.context.storage() instanceof HostedStorage hosted) {
+            hosted.putNoteWithoutSync(key, last.encode());
+        } else {
+            parts.context.storage().putNote(key, last.encode());
+        }
+    }
+}
