@@ -50,7 +50,7 @@ public final class Undo implements StateMachine {
      * A failure that was undone. Internal.
      *
      * @param isShortage whether the machine lacks a resource, so that no command is to blame
-     * @param nanos the time that undoing it has taken
+     * @param nanos the time that the batch and undoing it have taken
      * @hidden
      */
     public record Failure(Step step, Throwable thrown, boolean isShortage, long nanos) {}
@@ -126,13 +126,14 @@ public final class Undo implements StateMachine {
             saveEmptyState();
         }
         long before = sessions.lastApplied();
+        long begun = nanoTime.getAsLong();
         typed.expect(isArmed);
         try {
             return sessions.apply(decisions);
         } catch (ProcessCrash e) {
             throw e;
         } catch (Throwable e) {
-            List<Bytes> results = isArmed ? undo(decisions, before, e) : null;
+            List<Bytes> results = isArmed ? undo(decisions, before, begun, e) : null;
             if (results == null) {
                 throw e;
             }
@@ -162,8 +163,8 @@ public final class Undo implements StateMachine {
     /**
      * Returns the results of the decisions before the failed one; null if the replica must stop.
      */
-    private @Nullable List<Bytes> undo(List<Decision> decisions, long before, Throwable thrown) {
-        long begun = nanoTime.getAsLong();
+    private @Nullable List<Bytes> undo(
+            List<Decision> decisions, long before, long begun, Throwable thrown) {
         CommandUndo.Blame blame = typed.blame();
         Step step = blame == null ? new Step(decisions.get(0).position(), 0) : stepOf(blame);
         Throwable cause = FutureFailure.of(blame == null ? thrown : blame.thrown());

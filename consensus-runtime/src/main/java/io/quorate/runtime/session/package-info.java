@@ -11,6 +11,9 @@
  *   <li>Applying: {@code Deduplicator} lets each {@code SessionCommand} take effect once, and
  *       {@code IdempotencyKeys} remembers the callers' own keys. {@code MemorySessions} and {@code
  *       DurableSessions} store both with the state, as {@code SessionRows}.
+ *   <li>Failures: {@link Undo} takes back a {@link Step} that has failed. Once the package {@code
+ *       verdict} has made it a {@link RejectedCommand}, {@code SkippedSteps} keeps it from the
+ *       state machine.
  *   <li>Time and timers: {@code ReplicatedContext} is what a state machine sees. {@code PeerClocks}
  *       estimates the group's time, {@code Stamper} adds it to commands, and {@code TimerWatch}
  *       fires the timers of the {@code TimerTable}.
