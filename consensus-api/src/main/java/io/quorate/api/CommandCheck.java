@@ -4,6 +4,9 @@ package io.quorate.api;
  * Lets a state machine on plain {@link Bytes} take commands from a client port. Without it the port
  * refuses them, since a command that {@link StateMachine#apply} fails on would stop every replica.
  * A typed state machine needs none: its codec is the check.
+ *
+ * <p>While the members have different {@linkplain VersionedStateMachine#stateMachineVersion
+ * versions}, this also checks each command that enters at a member of another version.
  */
 public interface CommandCheck {
 

@@ -12,8 +12,8 @@ public interface VersionedStateMachine extends StateMachine {
 
     /**
      * The version of this code, from 1 up; a constant. Raise it with each change to what commands
-     * do, or to the form of snapshots. A state machine that returns 0 declares none, and gets no
-     * context.
+     * do, or to the form of commands or snapshots. A state machine that returns 0 declares none,
+     * and gets no context.
      */
     int stateMachineVersion();
 

@@ -143,6 +143,7 @@ public final class Group implements AutoCloseable {
                                                 plan.wallMillis,
                                                 owner,
                                                 plan.historyIds)));
+        sessions.ifPresent(created -> created.checkCommandsOver(calls));
         database.ifPresent(created -> created.prepare(sessions.orElseThrow(), this::stopFor));
         this.digests = sessions.map(created -> parts.add(newDigests(created, plan.digestInterval)));
         this.scheduled = plan.schedule.map(schedule -> parts.add(newBackup(schedule)));

@@ -29,6 +29,7 @@ final class Announcements {
      * @param membershipVersion that of the members that it knows
      * @param clientAddress that of its client port, or an empty text; absent if its build does not
      *     know remote callers
+     * @param decodes whether it answers {@link CodecCalls}
      */
     private record Heard(
             int version,
@@ -36,6 +37,7 @@ final class Announcements {
             boolean knowsOrder,
             long membershipVersion,
             Optional<String> clientAddress,
+            boolean decodes,
             long atNanos) {}
 
     private final NodeId self;
@@ -47,6 +49,8 @@ final class Announcements {
     private volatile List<Member> members = List.of();
     private volatile long membershipVersion;
     private volatile boolean hasHeardAll;
+    private volatile boolean hasOtherDecoder;
+    private volatile boolean servesDecoding;
 
     private volatile boolean mayOrder;
     private volatile boolean haveCallersBegun;
@@ -68,6 +72,7 @@ final class Announcements {
         byte[] address = ownClientAddress.get().getBytes(StandardCharsets.UTF_8);
         out.writeShort(address.length);
         out.write(address);
+        out.writeBoolean(servesDecoding);
     }
 
     synchronized void read(NodeId peer, ByteBuffer in) {
@@ -80,7 +85,10 @@ final class Announcements {
             onOrderBegun();
         }
         long itsMembers = knowsOrder ? in.getLong() : 0;
-        heard.put(peer, new Heard(version, keyBytes, knowsOrder, itsMembers, readCallers(in), now));
+        Optional<String> address = readCallers(in);
+        boolean decodes = address.isPresent() && in.hasRemaining() && in.get() != 0;
+        heard.put(
+                peer, new Heard(version, keyBytes, knowsOrder, itsMembers, address, decodes, now));
         update();
     }
 
@@ -152,6 +160,11 @@ final class Announcements {
                         && members.stream()
                                 .map(Member::id)
                                 .allMatch(id -> id.equals(self) || heard.containsKey(id));
+        hasOtherDecoder =
+                members.stream()
+                        .map(member -> heard.get(member.id()))
+                        .anyMatch(
+                                peer -> peer != null && peer.decodes && peer.version != ownVersion);
         // A replica that lags may not know of a member with an older build.
         if (hasHeardAll
                 && heard.values().stream()
@@ -196,6 +209,25 @@ final class Announcements {
     /** The heap that each known member can spare for idempotency keys. */
     long keyBytesMin() {
         return Math.min(peersKeyBytes, ownKeyBytes.getAsLong());
+    }
+
+    /** Announces from now on that this replica answers {@link CodecCalls}. */
+    void onDecodingServed() {
+        servesDecoding = true;
+    }
+
+    /** Whether a peer has announced that it answers {@link CodecCalls}. */
+    boolean decodes(NodeId peer) {
+        return heardWithin(peer, Long.MAX_VALUE).map(Heard::decodes).orElse(false);
+    }
+
+    /** Whether a member that {@link #decodes} has another version than this replica. */
+    boolean hasOtherDecoder() {
+        return hasOtherDecoder;
+    }
+
+    int ownVersion() {
+        return ownVersion;
     }
 
     /** A node's version, if it is this node, or was heard within the given time. */

@@ -200,7 +200,9 @@ public final class CallerRelay {
                             .whenComplete((applied, failure) -> closeExcess());
                 };
         int awaited = versioning.awaitedBy(call.command(), requiredVersion);
-        return admit(false, bytes, () -> versioning.whenAllowed(awaited, send))
+        Supplier<CompletionStage<Applied>> checked =
+                () -> versioning.whenDecodable(call.command(), send);
+        return admit(false, bytes, () -> versioning.whenAllowed(awaited, checked))
                 .thenCompose(applied -> positioned(resultOf(applied.outcome(), key), applied));
     }
 

@@ -101,6 +101,9 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     /** The error for all requests, once the replica has failed or is closed. */
     private volatile @Nullable ConsensusError refusal;
 
+    /** Null unless {@link #checkCommandsOver} was called. */
+    private volatile @Nullable CodecCalls codecCalls;
+
     /** Null until a remote caller needs it. */
     private volatile @Nullable CallerRelay callers;
 
@@ -327,6 +330,18 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         return positions.stateMachine();
     }
 
+    /**
+     * Lets the members check each other's commands while their versions differ. Call it before
+     * {@link #start}. Internal.
+     *
+     * @hidden
+     */
+    public void checkCommandsOver(PeerCalls calls) {
+        CodecCalls created = new CodecCalls(calls, context);
+        created.serve(clocks.announcements(), code, lanes);
+        codecCalls = created;
+    }
+
     @Override
     public void start(ConsensusEngine engine) {
         ReadRetries reads =
@@ -342,6 +357,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         deduplicator,
                         clocks,
                         reads,
+                        codecCalls,
                         lanes,
                         limits.timeout(),
                         context.limits());

@@ -34,6 +34,7 @@ final class Submission {
     private long deadlineNanos;
     private RetryTimer retry = RetryTimer.UNSENT;
     private volatile boolean isHeld;
+    private volatile boolean isUnchecked;
     private volatile @Nullable Gate gate;
     private final boolean needsPosition;
 
@@ -99,9 +100,21 @@ final class Submission {
         return !isAnswered && retry.wasLate(leader, atNanos);
     }
 
-    /** Whether it waits for a {@link VersionCheck}. It keeps its place in the order meanwhile. */
+    /**
+     * Whether it waits for a {@link VersionCheck} or a {@link CodecCheck}. It keeps its place in
+     * the order meanwhile.
+     */
     boolean isHeld() {
-        return isHeld;
+        return isHeld || isUnchecked;
+    }
+
+    /** Holds it for a {@link CodecCheck}, whatever its gate does meanwhile. */
+    void setUnchecked(boolean unchecked) {
+        isUnchecked = unchecked;
+    }
+
+    boolean hasFailed() {
+        return hasFailed;
     }
 
     void setHeld(boolean held) {

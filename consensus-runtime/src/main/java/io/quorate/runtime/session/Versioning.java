@@ -1,11 +1,13 @@
 package io.quorate.runtime.session;
 
+import io.quorate.api.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineLimits;
+import io.quorate.api.EngineStatus;
 import io.quorate.api.MemberVersions;
 import io.quorate.api.ProposalResult;
 import io.quorate.runtime.admission.AdmissionQueue;
@@ -13,9 +15,11 @@ import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.poll.Polls;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a running replica does for a state machine with a version: it announces the version, guards
@@ -31,6 +35,10 @@ final class Versioning implements ReplicatedContext.Listener {
     private final Polls polls;
     private final VersionExchange exchange;
     private final VersionCheck check;
+
+    /** Null if the replica has no calls to its peers. */
+    private final @Nullable CodecCheck codecs;
+
     private final Stamper stamper;
     private final TimerWatch timers;
     private final int commandBytesMax;
@@ -40,6 +48,7 @@ final class Versioning implements ReplicatedContext.Listener {
             Deduplicator deduplicator,
             PeerClocks clocks,
             ReadRetries reads,
+            @Nullable CodecCalls calls,
             Lanes lanes,
             Duration timeout,
             EngineLimits limits) {
@@ -49,6 +58,16 @@ final class Versioning implements ReplicatedContext.Listener {
         this.exchange = new VersionExchange(engine, context, clocks, lanes);
         this.check =
                 new VersionCheck(engine, context, clocks, reads, polls, timeout, lanes::nanoTime);
+        this.codecs =
+                calls == null
+                        ? null
+                        : new CodecCheck(
+                                engine,
+                                calls,
+                                new OtherVersions(clocks, context::versions, lanes.nanoTime()),
+                                reads,
+                                lanes,
+                                timeout);
         this.stamper = new Stamper(engine, deduplicator, clocks, exchange, polls, lanes::nanoTime);
         this.timers = new TimerWatch(engine, context, clocks, lanes);
         this.commandBytesMax =
@@ -105,14 +124,20 @@ final class Versioning implements ReplicatedContext.Listener {
 
     /**
      * Passes a command to the submitter, which sends it once all members have the version that it
-     * requires, and the group has timers if the command may set one.
+     * requires, the other versions can decode it, and the group has timers if the command may set
+     * one.
      */
     void submit(Submission submission, Submitter submitter) {
         int required = submission.requiredVersion();
         if (!check.isInUse(required)) {
             submission.setHeld(true);
             submitter.submit(submission);
-            release(List.of(submission), required, submitter);
+            release(
+                    List.of(submission),
+                    whenAllowed(
+                            required,
+                            () -> whenDecodable(submission.command(), CompletableFuture::allOf)),
+                    submitter);
             return;
         }
         try {
@@ -123,7 +148,32 @@ final class Versioning implements ReplicatedContext.Listener {
             submission.fail(e);
             return;
         }
+        if (codecs != null && codecs.isNeeded()) {
+            submitUnchecked(submission, codecs, submitter);
+        } else {
+            submitter.submit(submission);
+        }
+    }
+
+    private static void submitUnchecked(
+            Submission submission, CodecCheck codecs, Submitter submitter) {
+        submission.setUnchecked(true);
         submitter.submit(submission);
+        if (submission.hasFailed()) {
+            return;
+        }
+        codecs.check(submission.command())
+                .whenComplete(
+                        (passed, failure) -> {
+                            if (failure != null) {
+                                submission.fail(Polls.failureOf(failure));
+                            }
+                            submission.setUnchecked(false);
+                            // The commands of one batch are sent together.
+                            if (!Burst.atEnd(submitter::flush)) {
+                                submitter.flush();
+                            }
+                        });
     }
 
     /**
@@ -144,23 +194,23 @@ final class Versioning implements ReplicatedContext.Listener {
 
         @Override
         public void await(List<Submission> held) {
-            release(held, VersionTable.FIRST, submitter);
+            release(held, check.await(VersionTable.FIRST), submitter);
         }
     }
 
-    /** Lets held commands go on once all members have a version, or fails them. */
-    private void release(List<Submission> held, int version, Submitter submitter) {
-        check.await(version)
-                .whenComplete(
-                        (allowed, failure) -> {
-                            for (Submission submission : held) {
-                                if (failure != null) {
-                                    submission.fail(Polls.failureOf(failure));
-                                }
-                                submission.setHeld(false);
-                            }
-                            submitter.flush();
-                        });
+    /** Lets held commands go on once their check has passed, or fails them. */
+    private static void release(
+            List<Submission> held, CompletionStage<?> checked, Submitter submitter) {
+        checked.whenComplete(
+                (allowed, failure) -> {
+                    for (Submission submission : held) {
+                        if (failure != null) {
+                            submission.fail(Polls.failureOf(failure));
+                        }
+                        submission.setHeld(false);
+                    }
+                    submitter.flush();
+                });
     }
 
     /**
@@ -178,6 +228,13 @@ final class Versioning implements ReplicatedContext.Listener {
                 : check.await(required).thenCompose(allowed -> attempt.get());
     }
 
+    /** Starts an attempt once the members of other versions have decoded its command. */
+    <T> CompletionStage<T> whenDecodable(Bytes command, Supplier<CompletionStage<T>> attempt) {
+        return codecs != null && codecs.isNeeded()
+                ? codecs.check(command).thenCompose(passed -> attempt.get())
+                : attempt.get();
+    }
+
     /** Where commands wait for the members. They fail with {@link #fail}. */
     Polls polls() {
         return polls;
@@ -189,7 +246,13 @@ final class Versioning implements ReplicatedContext.Listener {
      */
     CompletionStage<ProposalResult> propose(Bytes command, AdmissionQueue<ProposalResult> queue) {
         if (!context.own().isDeclared()) {
-            return queue.pass(command.size(), () -> engine.propose(command))
+            Supplier<CompletionStage<ProposalResult>> attempt = () -> engine.propose(command);
+            // The engine refuses a command that is too large, and no message would hold it.
+            return queue.pass(
+                            command.size(),
+                            command.size() > commandBytesMax
+                                    ? attempt
+                                    : () -> proposeDecodable(command, attempt))
                     .exceptionally(Stamper::refusalOf);
         }
         int required;
@@ -211,16 +274,22 @@ final class Versioning implements ReplicatedContext.Listener {
     private CompletionStage<ProposalResult> proposeGuarded(
             int required, boolean requiresTimers, Bytes command) {
         Bytes guarded = ContextCommand.Requiring.wrap(required, command);
-        return check.isInUse(required)
-                ? proposeStamped(guarded, requiresTimers)
-                : check.await(required)
-                        .<CompletionStage<ProposalResult>>handle(
-                                (allowed, failure) ->
-                                        failure == null
-                                                ? proposeStamped(guarded, requiresTimers)
-                                                : CompletableFuture.completedStage(
-                                                        Stamper.refusalOf(failure)))
-                        .thenCompose(result -> result);
+        return whenAllowed(
+                required,
+                () -> proposeDecodable(command, () -> proposeStamped(guarded, requiresTimers)));
+    }
+
+    /** Without a leader, a proposal is refused at once instead of waiting for its check. */
+    private CompletionStage<ProposalResult> proposeDecodable(
+            Bytes command, Supplier<CompletionStage<ProposalResult>> attempt) {
+        if (codecs != null && codecs.isNeeded()) {
+            EngineStatus status = engine.status();
+            if (status.health() == EngineStatus.Health.RUNNING && status.leader().isEmpty()) {
+                return CompletableFuture.completedStage(
+                        new ProposalResult.Refused(new ConsensusError.NotLeader(Optional.empty())));
+            }
+        }
+        return whenDecodable(command, attempt);
     }
 
     private CompletionStage<ProposalResult> proposeStamped(Bytes command, boolean requiresTimers) {
@@ -231,5 +300,8 @@ final class Versioning implements ReplicatedContext.Listener {
     /** Fails the commands that wait here, and all later ones. */
     void fail(ConsensusError error) {
         polls.fail(error);
+        if (codecs != null) {
+            codecs.fail(error);
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.runtime.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
@@ -27,6 +28,26 @@ class AnnouncementsTest {
         assertThat(heard.knowsCallers(NodeId.of(2), 0)).contains(true);
         assertThat(heard.knowsCallers(NodeId.of(3), 0)).contains(false);
         assertThat(heard.knowsCallers(NodeId.of(4), 0)).isEmpty();
+    }
+
+    @Test
+    void onlyAMemberOfAnotherVersionThatServesDecodingIsAskedToDecode() {
+        Announcements peer = new Announcements(NodeId.of(2), 0, () -> 0, () -> 0);
+        peer.onDecodingServed();
+        Bytes current = Fields.write(peer::writeOwn);
+        Bytes ofRelease060 = current.slice(0, current.size() - 1);
+        Announcements upgraded = new Announcements(NodeId.of(1), 1, () -> 0, () -> 0);
+        Announcements equal = new Announcements(NodeId.of(1), 0, () -> 0, () -> 0);
+        upgraded.expect(Membership.initial(Member.voters("n1", "n2")));
+        equal.expect(Membership.initial(Member.voters("n1", "n2")));
+
+        equal.read(NodeId.of(2), current.asByteBuffer());
+        assertThat(equal.hasOtherDecoder()).isFalse();
+        upgraded.read(NodeId.of(2), ofRelease060.asByteBuffer());
+        upgraded.read(NodeId.of(3), current.asByteBuffer());
+        assertThat(upgraded.hasOtherDecoder()).isFalse();
+        upgraded.read(NodeId.of(2), current.asByteBuffer());
+        assertThat(upgraded.hasOtherDecoder()).isTrue();
     }
 
     @Test
