@@ -53,8 +53,12 @@ final class Batch {
                                                 ? new KvOperation.Put(
                                                         Layout.FAMILY, key, value.get())
                                                 : new KvOperation.Delete(Layout.FAMILY, key))));
+        clear();
+        return operations;
+    }
+
+    void clear() {
         changes.clear();
         replaced.clear();
-        return operations;
     }
 }

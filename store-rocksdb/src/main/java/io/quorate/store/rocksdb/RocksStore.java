@@ -187,6 +187,14 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
     }
 
     @Override
+    public void rollBack() throws IOException {
+        if (command != null) {
+            command.close();
+        }
+        batch.clear();
+    }
+
+    @Override
     public void commit(long position, Map<Bytes, Optional<Bytes>> sessionRows) throws IOException {
         sessionRows.forEach((key, value) -> batch.set(Layout.SESSIONS.concat(key), value));
         Lock exclusive = commits.asWriteLock();

@@ -50,6 +50,9 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     /** Why the files cannot be trusted until they are opened again; null while they can. */
     private volatile @Nullable IOException failure;
 
+    /** Why the batch cannot go on until {@link #rollBack}; null while it can. */
+    private @Nullable IOException batchFailure;
+
     private SqliteStore(DatabaseFile file) throws SQLException {
         this.file = file;
         this.writer = Writer.open(file);
@@ -105,7 +108,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
         try {
             return intactWriter().beginCommand(time);
         } catch (SQLException e) {
-            throw fail(e);
+            throw failBatch(e);
         }
     }
 
@@ -113,9 +116,9 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     public void endCommand() throws IOException, SQLException {
         Optional<SQLException> rejection;
         try {
-            rejection = writer.endCommand();
+            rejection = intactWriter().endCommand();
         } catch (SQLException e) {
-            throw fail(e);
+            throw failBatch(e);
         }
         if (rejection.isPresent()) {
             throw rejection.get();
@@ -127,7 +130,29 @@ public final class SqliteStore implements TransactionalStore<Connection> {
         try {
             return intactWriter().undoCommand();
         } catch (SQLException e) {
+            throw failBatch(e);
+        }
+    }
+
+    @Override
+    public void rollBack() throws IOException {
+        requireIntactFiles();
+        // A new connection has no statement that was cut off, and no cache of a virtual table.
+        // It opens first, since SQLite deletes the log's files with the last connection, and a
+        // full disk would not take them again.
+        Writer former = writer;
+        try {
+            former.abandon();
+        } catch (SQLException e) {
             throw fail(e);
+        }
+        reopen();
+        position = writer.position();
+        batchFailure = null;
+        try {
+            former.close();
+        } catch (SQLException e) {
+            // It is in no transaction, and nothing uses it again.
         }
     }
 
@@ -137,16 +162,30 @@ public final class SqliteStore implements TransactionalStore<Connection> {
             intactWriter().commit(next, sessionRows);
             position = next;
         } catch (SQLException e) {
-            throw fail(e);
+            throw failBatch(e);
         }
     }
 
     private Writer intactWriter() throws IOException {
+        requireIntactFiles();
+        if (batchFailure != null) {
+            throw batchFailure;
+        }
+        return writer;
+    }
+
+    private void requireIntactFiles() throws IOException {
         IOException earlier = failure;
         if (earlier != null) {
             throw new IOException(earlier.getMessage(), earlier);
         }
-        return writer;
+    }
+
+    private IOException failBatch(SQLException cause) {
+        batchFailure = file.failure("has failed", cause);
+        return (cause.getErrorCode() & 0xFF) == org.sqlite.SQLiteErrorCode.SQLITE_IOERR.code
+                ? fail(cause)
+                : batchFailure;
     }
 
     private IOException fail(Exception cause) {
@@ -186,7 +225,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     }
 
     private void sync() throws IOException {
-        intactWriter();
+        requireIntactFiles();
         Optional<IOException> failed = file.syncLog();
         if (failed.isPresent()) {
             throw fail(failed.get());

@@ -134,6 +134,23 @@ final class Writer implements AutoCloseable {
         position = next;
     }
 
+    /**
+     * Discards the batch and frees the write lock, in any state. Only {@link #close} may follow.
+     */
+    void abandon() throws SQLException {
+        if (command != null) {
+            command.close();
+        }
+        try {
+            Sql.run(connection, "ROLLBACK");
+        } catch (SQLException e) {
+            // SQLite ends the transaction by itself after some failures.
+            if (e.getErrorCode() != SQLiteErrorCode.SQLITE_ERROR.code) {
+                throw e;
+            }
+        }
+    }
+
     private void onRow(String table, long rowId) {
         if (rowId == Long.MAX_VALUE && command != null) {
             command.rejectLargestRowId(table);

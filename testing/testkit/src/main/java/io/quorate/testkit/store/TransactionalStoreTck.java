@@ -190,6 +190,89 @@ public abstract class TransactionalStoreTck<T> {
     }
 
     @Test
+    final void rollingBackReturnsToTheLastCommitFromAnyPoint() throws Exception {
+        TransactionalStore<T> store = create("one");
+        commitState(store, 2, "1");
+        store.rollBack();
+
+        command(store, "b", "between commands");
+        store.rollBack();
+
+        command(store, "b", "before an open command");
+        T open = begin(store);
+        put(open, "a", "in an open command");
+        store.rollBack();
+        assertThatThrownBy(() -> put(open, "a", "too late"));
+
+        command(store, "b", "before an undone command");
+        put(begin(store), "a", "in an undone command");
+        store.undoCommand();
+        store.rollBack();
+
+        assertGoesOnFromTheLastCommit(store);
+    }
+
+    @Test
+    final void rollingBackRepairsAStackOverflowWithinTheStore() throws Exception {
+        TransactionalStore<T> store = create("one");
+        commitState(store, 2, "1");
+        T transaction = begin(store);
+        assertThatThrownBy(() -> putRecursively(transaction, Integer.MAX_VALUE));
+
+        store.rollBack();
+
+        assertGoesOnFromTheLastCommit(store);
+    }
+
+    private void putRecursively(T transaction, int depth) throws Exception {
+        if (depth > 0) {
+            put(transaction, "b", "depth " + depth);
+            putRecursively(transaction, depth - 1);
+        }
+    }
+
+    /** The last commit was at position 2, with the value 1. */
+    private void assertGoesOnFromTheLastCommit(TransactionalStore<T> store) throws Exception {
+        assertState(store, 2, "1");
+        T next = begin(store);
+        assertThat(get(next, "a")).contains("1");
+        assertThat(get(next, "b")).isEmpty();
+        store.endCommand();
+        commitState(store, 3, "2");
+        assertState(store, 3, "2");
+        assertThat(read(store, "b")).isEmpty();
+    }
+
+    @Test
+    final void queriesAndSnapshotsOutlastARollBack() throws Exception {
+        TransactionalStore<T> store = create("one");
+        commitState(store, 2, "1");
+        StateSnapshot snapshot = store.snapshot();
+        FutureTask<Boolean> failure =
+                new FutureTask<>(
+                        () -> {
+                            put(begin(store), "a", "2");
+                            store.rollBack();
+                            commitState(store, 3, "3");
+                            return true;
+                        });
+
+        List<Optional<String>> seen =
+                store.query(
+                        transaction -> {
+                            Optional<String> before = get(transaction, "a");
+                            new Thread(failure).start();
+                            failure.get(1, TimeUnit.MINUTES);
+                            return List.of(before, get(transaction, "a"));
+                        });
+
+        assertThat(seen).containsOnly(Optional.of("1"));
+        TransactionalStore<T> target = openIn("other");
+        target.restore(2, new ByteArrayInputStream(bytesOf(snapshot)));
+        assertState(target, 2, "1");
+    }
+
+    @Test
     final void aTransactionEndsWithItsCommand() throws Exception {
         TransactionalStore<T> store = create("one");
         T kept = begin(store);
