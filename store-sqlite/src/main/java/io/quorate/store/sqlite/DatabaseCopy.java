@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
@@ -112,14 +111,18 @@ final class DatabaseCopy implements AutoCloseable {
                 throw new SQLException(
                         "the snapshot is at position " + found + ", not " + position);
             }
-            Sql.run(connection, "PRAGMA ignore_check_constraints = true");
-            ProgressHandler.setHandler(connection, STEPS_PER_TICK, new Ticks());
-            List<String> damage =
-                    readsAll ? Sql.texts(connection, "PRAGMA quick_check(1)") : List.of("ok");
-            if (!damage.equals(List.of("ok"))) {
-                throw new SQLException("it is damaged: " + damage);
+            String damage = readsAll ? firstComplaint(connection) : "ok";
+            if (!damage.equals("ok")) {
+                throw new SQLException("it is damaged: [" + damage + "]");
             }
         }
+    }
+
+    /** Checks a whole database, and returns {@code ok} if SQLite finds nothing. */
+    static String firstComplaint(Connection connection) throws SQLException {
+        Sql.run(connection, "PRAGMA ignore_check_constraints = true");
+        ProgressHandler.setHandler(connection, STEPS_PER_TICK, new Ticks());
+        return Sql.texts(connection, "PRAGMA quick_check(1)").get(0);
     }
 
     @Override

@@ -37,6 +37,9 @@ final class DatabaseFile implements AutoCloseable {
 
     private static final String COPY_PREFIX = "copy-";
 
+    /** The largest page of SQLite, twice. */
+    private static final int TRIAL_BYTES = 128 << 10;
+
     private final Path path;
     private final Path workFolder;
     private final DirectoryLock lock;
@@ -118,6 +121,21 @@ final class DatabaseFile implements AutoCloseable {
 
     long freeBytes() throws IOException {
         return Files.getFileStore(workFolder).getUsableSpace();
+    }
+
+    /** Writes a file beside the database, deletes it, and returns why that has failed. */
+    Optional<IOException> tryToWrite() {
+        Path trial = newCopyFolder();
+        try {
+            try {
+                Files.write(trial, new byte[TRIAL_BYTES]);
+            } finally {
+                Files.deleteIfExists(trial);
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(e);
+        }
     }
 
     /**

@@ -3,6 +3,7 @@ package io.quorate.store.sqlite;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,8 @@ final class GuardedConnection implements AutoCloseable {
                             SQLiteErrorCode.SQLITE_MISMATCH,
                             SQLiteErrorCode.SQLITE_RANGE,
                             SQLiteErrorCode.SQLITE_TOOBIG,
+                            // The driver's code for executeQuery of a statement without rows.
+                            SQLiteErrorCode.SQLITE_DONE,
                             // Without a shared cache, only the command's own cursors cause it.
                             SQLiteErrorCode.SQLITE_LOCKED)
                     .map(known -> known.code)
@@ -45,6 +49,14 @@ final class GuardedConnection implements AutoCloseable {
     /** The driver's failures without a code. Its other such exceptions are about wrong calls. */
     private static final Set<String> DRIVER_FAILURES =
             Set.of("out of memory", "the database has been closed", "database connection closed");
+
+    /**
+     * The driver turns what a function has thrown into its text, with the code of wrong SQL. A text
+     * that only looks like an {@link Error} does no harm, since every replica then fails alike.
+     */
+    private static final Pattern ERROR_OF_FUNCTION =
+            Pattern.compile(
+                    "\\[SQLITE_ERROR\\][^(]*\\((\\w+\\.[\\w.$]*Error[:)]|unknown error\\))");
 
     private static final Set<String> TAKING_SQL =
             Set.of(
@@ -72,11 +84,25 @@ final class GuardedConnection implements AutoCloseable {
                     .findAny()
                     .orElseThrow();
 
+    /** Carries the first failure during a command, which may be an {@link Error}. */
+    static final class Failure extends SQLException {
+
+        private static final long serialVersionUID = 1;
+
+        final Throwable original;
+
+        Failure(Throwable original) {
+            super(original);
+            this.original = original;
+        }
+    }
+
     private final Connection connection;
     private final Consumer<List<String>> onStatement;
     private final Set<AutoCloseable> open = Collections.newSetFromMap(new IdentityHashMap<>(4));
     private boolean isOver;
     private boolean hasLargestRowId;
+    private boolean isCancelled;
     private int savepoints;
     private int rollbacks;
     private @Nullable Throwable failure;
@@ -96,19 +122,23 @@ final class GuardedConnection implements AutoCloseable {
 
     /** Whether every replica throws this alike. An unknown code is a failure. */
     static boolean isRejection(SQLException thrown) {
+
+        String message = String.valueOf(thrown.getMessage());
+        if (ERROR_OF_FUNCTION.matcher(message).lookingAt()) {
+            return false;
+        }
         // A savepoint beside the open result of a change. No lock is involved.
         if (thrown.getErrorCode() == SQLiteErrorCode.SQLITE_BUSY.code
-                && String.valueOf(thrown.getMessage()).contains("SQL statements in progress")) {
+                && message.contains("SQL statements in progress")) {
             return true;
         }
         boolean hasCode = thrown instanceof SQLiteException || thrown.getErrorCode() != 0;
         return hasCode
                 ? REJECTIONS.contains(thrown.getErrorCode() & 0xFF)
-                : !DRIVER_FAILURES.contains(
-                        String.valueOf(thrown.getMessage()).toLowerCase(Locale.ROOT));
+                : !DRIVER_FAILURES.contains(message.toLowerCase(Locale.ROOT));
     }
 
-    /** Notes a failure of this machine, and refuses all further calls. */
+    /** Notes a failure that other replicas may not meet, and refuses all further calls. */
     synchronized void fail(Throwable cause) {
         failure = failure == null ? cause : failure;
     }
@@ -132,12 +162,12 @@ final class GuardedConnection implements AutoCloseable {
     /**
      * Closes this, and returns why the command must be undone, if it must.
      *
-     * @throws SQLException if the database has failed
+     * @throws Failure if the database has failed
      */
-    synchronized Optional<SQLException> finish() throws SQLException {
+    synchronized Optional<SQLException> finish() throws Failure {
         close();
         if (failure != null) {
-            throw failure instanceof SQLException known ? known : new SQLException(failure);
+            throw new Failure(failure);
         }
         return Optional.ofNullable(rejection).map(SQLException::new);
     }
@@ -157,7 +187,15 @@ final class GuardedConnection implements AutoCloseable {
     }
 
     private void classify(Throwable thrown) {
-        if (thrown instanceof Error
+        if (thrown instanceof BatchUpdateException
+                && thrown.getCause() instanceof SQLException cause) {
+            classify(cause);
+        } else if (isCancelled
+                && thrown instanceof SQLException sql
+                && sql.getErrorCode() == SQLiteErrorCode.SQLITE_INTERRUPT.code) {
+            // Without the code, it does not pass for trouble of the machine.
+            fail(new SQLException("the command has cancelled its own statement", sql));
+        } else if (thrown instanceof Error
                 || (thrown instanceof SQLException sql
                         && !isRejection(sql)
                         && !isOutOfRowIds(sql))) {
@@ -211,6 +249,7 @@ final class GuardedConnection implements AutoCloseable {
             default -> {
                 requireAllowed(real, method.getName(), arguments);
                 rollbacks += method.getName().equals("rollback") ? 1 : 0;
+                isCancelled |= method.getName().equals("cancel");
                 // SQLite would end the result only if an earlier command of the batch has changed
                 // the schema.
                 if (rollbacks != rollbacksBefore && method.getName().equals("next")) {

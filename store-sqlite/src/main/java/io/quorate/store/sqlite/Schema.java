@@ -20,6 +20,7 @@ final class Schema {
 
     private boolean mayHaveDeferredKey;
     private boolean mayHaveAutoincrement;
+    private boolean mayHaveVirtualTable;
     private boolean isStale = true;
 
     Schema(Connection connection) {
@@ -32,6 +33,7 @@ final class Schema {
             storedFunctions.clear();
             mayHaveDeferredKey = false;
             mayHaveAutoincrement = false;
+            mayHaveVirtualTable = false;
             for (String sql :
                     Sql.texts(connection, "SELECT sql FROM sqlite_master WHERE sql NOT NULL")) {
                 onStatement(SqlRules.tokensOf(sql));
@@ -52,6 +54,7 @@ final class Schema {
             isStale = true;
             mayHaveDeferredKey |= tokens.contains("deferred");
             mayHaveAutoincrement |= tokens.contains("autoincrement");
+            mayHaveVirtualTable |= tokens.contains("virtual");
             if (tokens.contains("index")) {
                 storedFunctions.addAll(functionsIn(tokens));
             } else if (tokens.contains("table")) {
@@ -87,6 +90,10 @@ final class Schema {
     /** Whether an index or a generated column may call this function. */
     boolean mayStoreResultOf(String function) {
         return storedFunctions.contains(function);
+    }
+
+    boolean mayHaveVirtualTable() {
+        return mayHaveVirtualTable;
     }
 
     boolean mayHaveDeferredKey() {

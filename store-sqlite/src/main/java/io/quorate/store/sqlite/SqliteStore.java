@@ -6,6 +6,7 @@ import io.quorate.api.TransactionalStore;
 import io.quorate.api.library.Library;
 import io.quorate.api.library.LibraryCheck;
 import io.quorate.api.support.OpenParts;
+import io.quorate.api.support.Shortage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
@@ -44,6 +46,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
 
     private final DatabaseFile file;
     private final Readers readers;
+    private final Diagnosis diagnosis;
     private Writer writer;
     private volatile long position;
 
@@ -57,6 +60,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
         this.file = file;
         this.writer = Writer.open(file);
         this.readers = new Readers(file);
+        this.diagnosis = new Diagnosis(file);
         this.position = writer.position();
     }
 
@@ -108,7 +112,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
         try {
             return intactWriter().beginCommand(time);
         } catch (SQLException e) {
-            throw failBatch(e);
+            throw failBatch(e, this::hasFailed);
         }
     }
 
@@ -118,7 +122,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
         try {
             rejection = intactWriter().endCommand();
         } catch (SQLException e) {
-            throw failBatch(e);
+            throw failBatch(e, UncertainFailure::new);
         }
         if (rejection.isPresent()) {
             throw rejection.get();
@@ -130,7 +134,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
         try {
             return intactWriter().undoCommand();
         } catch (SQLException e) {
-            throw failBatch(e);
+            throw failBatch(e, UncertainFailure::new);
         }
     }
 
@@ -162,7 +166,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
             intactWriter().commit(next, sessionRows);
             position = next;
         } catch (SQLException e) {
-            throw failBatch(e);
+            throw failBatch(e, this::hasFailed);
         }
     }
 
@@ -181,15 +185,26 @@ public final class SqliteStore implements TransactionalStore<Connection> {
         }
     }
 
-    private IOException failBatch(SQLException cause) {
-        batchFailure = file.failure("has failed", cause);
-        return (cause.getErrorCode() & 0xFF) == org.sqlite.SQLiteErrorCode.SQLITE_IOERR.code
-                ? fail(cause)
-                : batchFailure;
+    /**
+     * @param otherwise makes the result for a failure that need not be this machine's
+     */
+    private IOException failBatch(SQLException thrown, Function<Throwable, IOException> otherwise) {
+        Throwable cause =
+                thrown instanceof GuardedConnection.Failure noted ? noted.original : thrown;
+        Optional<IOException> trouble = diagnosis.troubleBehind(cause, writer);
+        if (trouble.isPresent() && Shortage.of(trouble.get()).isEmpty()) {
+            failure = trouble.get();
+        }
+        batchFailure = trouble.orElseGet(() -> otherwise.apply(cause));
+        return batchFailure;
+    }
+
+    private IOException hasFailed(Throwable cause) {
+        return file.failure("has failed", cause);
     }
 
     private IOException fail(Exception cause) {
-        IOException first = file.failure("has failed", cause);
+        IOException first = hasFailed(cause);
         failure = first;
         return first;
     }

@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteCommitListener;
 import org.sqlite.SQLiteConnection;
@@ -22,15 +23,23 @@ final class Writer implements AutoCloseable {
 
     private static final long LOG_BYTES_KEPT = 64 << 20;
 
+    /** A lower limit of pages is the application's: every version of SQLite allows so many. */
+    private static final long PAGES_UNLIMITED = (1 << 30) - 1;
+
     private final SQLiteConnection connection;
     private final DeterministicFunctions functions;
     private final Schema schema;
     private final DeferredKeys deferredKeys;
     private final PreparedStatement savepoint;
+    private final PreparedStatement flush;
     private final PreparedStatement release;
+    private final long pagesMax;
     private @Nullable OwnTables tables;
     private @Nullable GuardedConnection command;
     private long position;
+
+    /** The time of the open batch's first command, in nanoseconds. */
+    private OptionalLong batchBegan = OptionalLong.empty();
 
     /** Whether SQLite has rolled the transaction back, as for {@code ON CONFLICT ROLLBACK}. */
     private boolean isBatchLost;
@@ -40,9 +49,11 @@ final class Writer implements AutoCloseable {
         Sql.setJournalMode(connection, "wal");
         Sql.texts(connection, "PRAGMA journal_size_limit = " + LOG_BYTES_KEPT);
         this.position = OwnTables.position(connection);
+        this.pagesMax = Sql.number(connection, "PRAGMA max_page_count");
         this.schema = new Schema(connection);
         this.deferredKeys = new DeferredKeys(connection);
         this.savepoint = connection.prepareStatement("SAVEPOINT quorate_command");
+        this.flush = connection.prepareStatement("SAVEPOINT quorate_flush");
         this.release = connection.prepareStatement("RELEASE quorate_command");
         connection.setAutoCommit(false);
         connection.addCommitListener(new RollbackListener());
@@ -64,6 +75,12 @@ final class Writer implements AutoCloseable {
         return position;
     }
 
+    /** How long the open batch has run. */
+    long batchNanos() {
+        long now = System.nanoTime();
+        return now - batchBegan.orElse(now);
+    }
+
     /** Whether the application has any table. */
     boolean hasTables() throws SQLException {
         return !CanonicalForm.tables(connection).isEmpty();
@@ -81,6 +98,9 @@ final class Writer implements AutoCloseable {
     }
 
     Connection beginCommand(InstantSource time) throws SQLException {
+        if (batchBegan.isEmpty()) {
+            batchBegan = OptionalLong.of(System.nanoTime());
+        }
         // So the command learns nothing of the one before, which a restart would forget.
         tables().setPosition(position);
         Sql.run(savepoint);
@@ -93,6 +113,12 @@ final class Writer implements AutoCloseable {
     /** Keeps the command's changes, unless the result says why it must be undone. */
     Optional<SQLException> endCommand() throws SQLException {
         Optional<SQLException> rejection = command().finish();
+        if (rejection.isEmpty() && schema.mayHaveVirtualTable()) {
+            // A search index keeps changes in memory until the next savepoint. If it cannot write
+            // them, this command must fail, and neither the next one nor the commit.
+            Sql.run(flush);
+            rejection = command().finish();
+        }
         if (rejection.isEmpty() && schema.hasExhaustedSequence()) {
             rejection =
                     Optional.of(
@@ -128,10 +154,20 @@ final class Writer implements AutoCloseable {
     }
 
     void commit(long next, Map<Bytes, Optional<Bytes>> sessionRows) throws SQLException {
+        // The application's limit must fail commands, which can be rejected, and never a commit.
+        limitPages(PAGES_UNLIMITED);
         tables().write(sessionRows);
         tables().setPosition(next);
         connection.commit();
         position = next;
+        batchBegan = OptionalLong.empty();
+        limitPages(pagesMax);
+    }
+
+    private void limitPages(long pages) throws SQLException {
+        if (pagesMax < PAGES_UNLIMITED) {
+            Sql.texts(connection, "PRAGMA max_page_count = " + pages);
+        }
     }
 
     /**

@@ -338,7 +338,8 @@ class CommandTest {
         }
 
         assertThat(rejections)
-                .containsExactly("CONSTRAINT", "ERROR", "LOCKED", "MISMATCH", "RANGE", "TOOBIG");
+                .containsExactly(
+                        "CONSTRAINT", "DONE", "ERROR", "LOCKED", "MISMATCH", "RANGE", "TOOBIG");
         assertThat(GuardedConnection.isRejection(new SQLException("Out of memory"))).isFalse();
         assertThat(GuardedConnection.isRejection(new SQLException("no such column: 'x'"))).isTrue();
     }
