@@ -15,22 +15,66 @@ import java.util.TreeMap;
 /** The changes since the last commit. Those of the last command can be undone. For one thread. */
 final class Batch {
 
+    /** A snapshot takes no larger value, and a commit less than twice as much. */
+    static final int COMMAND_BYTES_MAX = 1 << 30;
+
+    /** From this size of a command on, the memory for its commit is reserved. */
+    private static final int LARGE_BYTES = 16 << 20;
+
+    /** About what a commit allocates for a row, besides a copy of its key and value. */
+    private static final int ROW_OVERHEAD_BYTES = 128;
+
     /** An empty value deletes its key. */
     private final NavigableMap<Bytes, Optional<Bytes>> changes = new TreeMap<>();
 
     /** What {@link #changes} had before the last command; nothing for the keys that it lacked. */
     private final Map<Bytes, Optional<Optional<Bytes>>> replaced = new HashMap<>();
 
+    /** The size of the keys and values that the last command has left. */
+    private long commandBytes;
+
+    /** Memory that {@link #take} frees for the commit. */
+    private final List<byte[]> reserved = new ArrayList<>();
+
     NavigableMap<Bytes, Optional<Bytes>> changes() {
         return Collections.unmodifiableNavigableMap(changes);
     }
 
     void set(Bytes key, Optional<Bytes> value) {
-        replaced.putIfAbsent(key, Optional.ofNullable(changes.put(key, value)));
+        Optional<Optional<Bytes>> before = Optional.ofNullable(changes.put(key, value));
+        boolean isAgain = replaced.putIfAbsent(key, before) != null;
+        commandBytes += sizeOf(value) + (isAgain ? -sizeOf(before.orElseThrow()) : key.size());
     }
 
+    private static long sizeOf(Optional<Bytes> value) {
+        return value.orElse(Bytes.EMPTY).size();
+    }
+
+    /**
+     * Fails for a command that could not be committed, since only a command can be rejected.
+     *
+     * @throws IllegalStateException if the command's changes are too large for any replica
+     * @throws OutOfMemoryError if they are too large for this one
+     */
     void keepCommand() {
+        if (commandBytes > COMMAND_BYTES_MAX) {
+            throw new IllegalStateException(
+                    "a command may write keys and values of "
+                            + COMMAND_BYTES_MAX
+                            + " bytes, not "
+                            + commandBytes
+                            + "; split it into several");
+        }
+        long needed = commandBytes + (long) replaced.size() * ROW_OVERHEAD_BYTES;
+        if (needed >= LARGE_BYTES) {
+            reserved.add(new byte[(int) Math.min(needed, COMMAND_BYTES_MAX)]);
+        }
+        forgetCommand();
+    }
+
+    private void forgetCommand() {
         replaced.clear();
+        commandBytes = 0;
     }
 
     void undoCommand() {
@@ -38,11 +82,12 @@ final class Batch {
                 (key, before) ->
                         before.ifPresentOrElse(
                                 value -> changes.put(key, value), () -> changes.remove(key)));
-        replaced.clear();
+        forgetCommand();
     }
 
     /** Returns the changes as operations, and forgets them. */
     List<PositionedOperation> take(long position) {
+        reserved.clear();
         List<PositionedOperation> operations = new ArrayList<>(changes.size());
         changes.forEach(
                 (key, value) ->
@@ -59,6 +104,7 @@ final class Batch {
 
     void clear() {
         changes.clear();
-        replaced.clear();
+        reserved.clear();
+        forgetCommand();
     }
 }

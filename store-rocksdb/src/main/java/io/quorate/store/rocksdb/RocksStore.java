@@ -7,6 +7,7 @@ import io.quorate.api.Settings;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TransactionalStore;
 import io.quorate.api.support.PrivateFiles;
+import io.quorate.api.support.Shortage;
 import io.quorate.kv.HeldState;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvEntry;
@@ -55,6 +56,9 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
 
     private final Batch batch = new Batch();
     private @Nullable Transaction command;
+
+    /** Why the last commit is unknown until the store is opened again; null while it is known. */
+    private @Nullable Throwable commitFailure;
 
     RocksStore(KvStore store, Path folder) {
         this.store = store;
@@ -188,10 +192,20 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
 
     @Override
     public void rollBack() throws IOException {
-        if (command != null) {
-            command.close();
-        }
+        // First, since the batch may have filled the heap.
         batch.clear();
+        if (commitFailure != null) {
+            throw new IOException("a commit has failed: " + commitFailure, commitFailure);
+        }
+        try {
+            if (command != null) {
+                command.finish();
+            }
+        } catch (IOException e) {
+            if (!(e instanceof UncertainFailure) && Shortage.of(e).isEmpty()) {
+                throw e;
+            }
+        }
     }
 
     @Override
@@ -201,6 +215,12 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
         exclusive.lock();
         try {
             write(position);
+        } catch (IOException | RuntimeException | Error e) {
+            // After a shortage, nothing of the batch is stored.
+            if (Shortage.of(e).isEmpty()) {
+                commitFailure = e;
+            }
+            throw e;
         } finally {
             exclusive.unlock();
         }

@@ -1,9 +1,12 @@
 package io.quorate.store.rocksdb;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.TransactionalStore;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvEntry;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -56,7 +59,13 @@ final class Transaction implements AutoCloseable {
         if (batch == null) {
             throw new IllegalStateException("a query cannot change the store; submit a command");
         }
-        batch.set(key, value);
+        try {
+            batch.set(key, value);
+        } catch (Error e) {
+            // The batch may be half changed.
+            failure = failure == null ? e : failure;
+            throw e;
+        }
     }
 
     private void requireOpen() {
@@ -69,12 +78,15 @@ final class Transaction implements AutoCloseable {
     /**
      * Closes this.
      *
-     * @throws IOException if a read has failed
+     * @throws IOException if a read or a write has failed
      */
     synchronized void finish() throws IOException {
         close();
-        if (failure != null) {
+        if (failure instanceof UncheckedIOException || failure instanceof ConsensusException) {
             throw new IOException("the store has failed: " + failure, failure);
+        }
+        if (failure != null) {
+            throw new TransactionalStore.UncertainFailure(failure);
         }
     }
 
