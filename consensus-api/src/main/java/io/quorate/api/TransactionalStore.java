@@ -19,8 +19,12 @@ import org.jspecify.annotations.Nullable;
  * and does must not depend on where batches begin, since that differs between replicas.
  *
  * <p>An {@link IOException} reports the trouble of one machine, such as a full disk, and never
- * rejects a command, unless it is an {@link UncertainFailure}. Any thread may call {@link
- * #position} and {@link #query}; the other methods are called by one thread at a time.
+ * rejects a command, unless it is an {@link UncertainFailure}. If its message or that of a cause
+ * says "No space left", "quota exceeded" or "Too many open files", the replica calls {@link
+ * #rollBack} and tries again. Any other one stops the replica.
+ *
+ * <p>Any thread may call {@link #position} and {@link #query}; the other methods are called by one
+ * thread at a time.
  *
  * @param <T> what the application reads and writes through, such as a JDBC connection
  */
@@ -40,6 +44,8 @@ public interface TransactionalStore<T> extends AutoCloseable {
     /**
      * A failure of the database during a command, whose cause may be the command or this machine.
      * The group compares what its members have met, and rejects the command if all have failed.
+     * Only {@link #endCommand} and {@link #undoCommand} throw it, and {@link #rollBack} must
+     * succeed afterwards.
      */
     final class UncertainFailure extends IOException {
 
@@ -87,10 +93,13 @@ public interface TransactionalStore<T> extends AutoCloseable {
 
     /**
      * Discards the whole batch after any failure, also within a command or a commit, and returns to
-     * the last commit. Queries and snapshots may be open meanwhile.
+     * the last commit. The failure may be an {@link Error} that has cut any call short, and {@link
+     * #undoCommand} need not have been called. Afterwards, commands must behave as in a store that
+     * was just opened. Queries and snapshots may be open meanwhile.
      *
-     * @throws IOException if the store cannot go on before it is opened again, as by default. The
-     *     replica then stops, and its group cannot reject the command
+     * @throws IOException if the store cannot go on before it is opened again, as by default, or
+     *     after an I/O error or a failed sync. The replica then stops, and its group cannot reject
+     *     the command
      */
     default void rollBack() throws IOException {
         throw new IOException(getClass().getName() + " does not implement rollBack");
