@@ -22,7 +22,11 @@ record MeterFactory(MeterRegistry registry, String prefix, Tags tags) {
     }
 
     MeterFactory tagged(String key, String value) {
-        return new MeterFactory(registry, prefix, tags.and(key, value));
+        return tagged(Tags.of(key, value));
+    }
+
+    MeterFactory tagged(Tags more) {
+        return new MeterFactory(registry, prefix, tags.and(more));
     }
 
     Meter gauge(String name, String description, DoubleSupplier value) {

@@ -20,6 +20,7 @@ final class NodeMeters {
     private final NodeSampler sampler;
     private final KeyedMeters<NodeId> peers;
     private final ConcernMeters concerns;
+    private final FailedCommandMeters failedCommands;
     private final List<Meter> fixed = new ArrayList<>();
 
     NodeMeters(MeterRegistry registry, Tags tags, ReplicaNode node) {
@@ -32,6 +33,7 @@ final class NodeMeters {
                         registry.config().clock(),
                         sample -> ForkJoinPool.commonPool().execute(() -> update(sample)));
         concerns = new ConcernMeters(meters, () -> sampler.sample().concernsByKind());
+        failedCommands = new FailedCommandMeters(meters, () -> sampler.sample().rejections());
         bindStatus();
         fixed.addAll(new BackupMeters(meters, () -> sampler.sample().backups()).bind());
         NodeSampler.COUNTERS.forEach(this::bindCounter);
@@ -53,6 +55,11 @@ final class NodeMeters {
         status("groups.leaderless", "Open groups without a known leader.", NodeStatus::leaderless);
         status("groups.asleep", "Open groups that are idle and paused.", NodeStatus::asleep);
         status("groups.failed", "Open groups that an error has stopped.", NodeStatus::failed);
+        fixed.add(
+                meters.gauge(
+                        "groups.waiting",
+                        "Open groups that wait at a failed command.",
+                        () -> sampler.sample().waiting()));
         status("request.bytes", "The bytes of pending requests.", NodeStatus::requestBytes);
         status("log.bytes", "The size of the log.", NodeStatus::logBytes);
         fixed.add(
@@ -89,5 +96,6 @@ final class NodeMeters {
         fixed.forEach(meters.registry()::remove);
         peers.close();
         concerns.close();
+        failedCommands.close();
     }
 }

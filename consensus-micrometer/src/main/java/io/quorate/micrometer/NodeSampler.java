@@ -1,13 +1,17 @@
 package io.quorate.micrometer;
 
 import io.micrometer.core.instrument.Clock;
+import io.micrometer.core.instrument.Tags;
 import io.quorate.api.BackupStatus;
 import io.quorate.api.Concern;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.FailedCommands;
 import io.quorate.api.NodeStatus;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
+import io.quorate.micrometer.FailedCommandMeters.Rejections;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +45,7 @@ final class NodeSampler {
     /**
      * @param applyLagMax the most positions that any group has decided but not applied
      * @param counters the sums of {@link #COUNTERS}, which never fall, even if a group is closed
+     * @param waiting the number of groups that wait at a failed command
      */
     record Sample(
             NodeStatus status,
@@ -48,7 +53,9 @@ final class NodeSampler {
             long applyLagMax,
             Map<String, Long> counters,
             Map<String, Long> concernsByKind,
-            List<BackupStatus> backups) {}
+            List<BackupStatus> backups,
+            int waiting,
+            Rejections rejections) {}
 
     private final ReplicaNode node;
     private final Clock clock;
@@ -58,6 +65,10 @@ final class NodeSampler {
     /** The values of {@link #COUNTERS} that the sums already contain, for each open replica. */
     private Map<Replica, long[]> counted = Map.of();
 
+    /** The number of each open replica's rejections that {@link #rejections} already contains. */
+    private Map<Replica, Long> rejected = Map.of();
+
+    private Rejections rejections = Rejections.NONE;
     private @Nullable Sample newest;
     private long newestNanos;
 
@@ -80,8 +91,13 @@ final class NodeSampler {
     }
 
     private Sample read() {
-        List<Replica> replicas =
-                node.groups().stream().flatMap(group -> node.replica(group).stream()).toList();
+        Map<Integer, Replica> open = new HashMap<>();
+        node.groups()
+                .forEach(
+                        group ->
+                                node.replica(group).ifPresent(replica -> open.put(group, replica)));
+        Collection<Replica> replicas = open.values();
+        int waiting = readFailedCommands(open);
         Map<Replica, long[]> present = new HashMap<>();
         long applyLagMax = 0;
         for (Replica replica : replicas) {
@@ -100,7 +116,30 @@ final class NodeSampler {
                 ConcernMeters.countByKind(concerns),
                 replicas.stream()
                         .flatMap(replica -> replica.admin().backupStatus().stream())
-                        .toList());
+                        .toList(),
+                waiting,
+                rejections);
+    }
+
+    /** Adds new rejections to {@link #rejections}, and returns the number of groups that wait. */
+    private int readFailedCommands(Map<Integer, Replica> open) {
+        Map<Replica, Long> present = new HashMap<>();
+        int waiting = 0;
+        for (Map.Entry<Integer, Replica> group : open.entrySet()) {
+            FailedCommands failed = group.getValue().admin().failedCommands();
+            present.put(group.getValue(), failed.rejected());
+            long added = failed.rejected() - rejected.getOrDefault(group.getValue(), 0L);
+            if (added > 0) {
+                rejections =
+                        new Rejections(
+                                rejections.count() + added,
+                                failed.lastRejected(),
+                                Tags.of("group", group.getKey().toString()));
+            }
+            waiting += failed.pending().isPresent() ? 1 : 0;
+        }
+        rejected = present;
+        return waiting;
     }
 
     private long[] addToSums(Replica replica) {

@@ -42,10 +42,11 @@ public final class ReplicaMetrics implements MeterBinder, AutoCloseable {
     public void bindTo(MeterRegistry registry) {
         MeterFactory.checkLibrary();
         ReplicaMeters meters = new ReplicaMeters(registry, tags, new Source(replica));
+        MeterFactory factory = new MeterFactory(registry, "quorate.", tags);
         ConcernMeters concerns =
-                new ConcernMeters(
-                        new MeterFactory(registry, "quorate.", tags),
-                        () -> ConcernMeters.countByKind(replica.concerns()));
+                new ConcernMeters(factory, () -> ConcernMeters.countByKind(replica.concerns()));
+        FailedCommandMeters failed = FailedCommandMeters.ofReplica(factory, replica.admin());
+        closers.add(failed::close);
         closers.add(meters::close);
         closers.add(concerns::close);
         replica.engine().addListener(event -> meters.update());
