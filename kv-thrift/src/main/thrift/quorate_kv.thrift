@@ -326,6 +326,18 @@ struct RunningOperation {
   4: i64 ticks
 }
 
+// The commands that an application's replica could not apply.
+struct FailedCommandStatus {
+  // The position of the failed command at which the replica waits for its peers; 0 if there is none.
+  1: i64 waiting_position
+  // The class and the message of that command's exception.
+  2: string cause
+  // The members that the replica waits for.
+  3: list<i32> awaited
+  // The position of the last failed command that was rejected since the replica's start; 0 if none.
+  4: i64 rejected_position
+}
+
 struct MemberDigest {
   1: i32 node
   // Empty if the member has given none.
@@ -593,6 +605,8 @@ struct StatusReply {
   175: optional TransportChangeProgress transport_change
   // The snapshot, digest and backups on which the replica works. Nodes up to 0.5.0 list none.
   180: list<RunningOperation> operations
+  // Present only in the status of an application's replica of a release after 0.6.0.
+  190: optional FailedCommandStatus failed_commands
 }
 
 struct SetFaultRequest {

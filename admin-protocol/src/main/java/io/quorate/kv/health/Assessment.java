@@ -81,6 +81,9 @@ final class Assessment {
             State state = rule.canElect(up) ? State.NO_LEADER : State.NO_QUORUM;
             return new ClusterVerdict(state, 0, nodes, OptionalInt.empty());
         }
+        if (informed.getFailedCommands().getWaitingPosition() > 0) {
+            return new ClusterVerdict(State.WAITING, leader, nodes, OptionalInt.empty());
+        }
         // The cluster is read-only if full disks leave too few voters for a quorum. The leader uses
         // the same rule to decide whether to refuse writes.
         Set<NodeId> storing =

@@ -30,6 +30,11 @@ public record ClusterVerdict(
         DEGRADED("degraded"),
         /** Too many disks are full: the cluster serves reads and refuses writes. */
         READ_ONLY("read-only"),
+        /**
+         * An application's group has a leader, but applies nothing until a failed command is
+         * settled.
+         */
+        WAITING("waiting"),
         /** Enough voters are up, but they have not elected a leader yet. */
         NO_LEADER("no leader"),
         /** Too few voters are up: nothing is served. */

@@ -32,11 +32,11 @@ public record Concern(String kind, String problem, String remedy, String command
     }
 
     /**
-     * Whether this makes its cluster degraded. An open data folder does not threaten the service,
-     * so a rolling restart need not wait until it is closed.
+     * Whether this makes its cluster degraded. An open data folder and a command that has been
+     * rejected do not threaten the service, so a rolling restart need not wait for them.
      */
     public boolean degrades() {
-        return !kind.equals("open-folder");
+        return !kind.equals("open-folder") && !kind.equals("command-rejected");
     }
 
     /** Whether the command connects to the cluster, and so needs the options that select it. */

@@ -37,6 +37,7 @@ final class VerdictText {
         return switch (verdict.state()) {
             case HEALTHY, DEGRADED -> nodes;
             case READ_ONLY -> nodes + ", too many disks are full for writes";
+            case WAITING -> nodes + " wait at a failed command; clients wait";
             case NO_LEADER -> nodes + " elect one; clients wait";
             // Claim only that the nodes reached from here have no quorum: the unreached nodes may
             // have one among themselves.

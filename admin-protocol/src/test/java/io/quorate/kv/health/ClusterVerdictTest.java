@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.kv.health.ClusterVerdict.State;
 import io.quorate.kv.health.NodeVerdict.Condition;
+import io.quorate.kv.v1.FailedCommandStatus;
 import io.quorate.kv.v1.StatusReply;
 import java.util.List;
 import java.util.OptionalLong;
@@ -40,6 +41,21 @@ class ClusterVerdictTest {
         assertThat(cluster.text())
                 .isEqualTo("degraded: 4 of 4 nodes; it is late; the cluster survives 1 more loss");
         assertThat(cluster.verdict().state().serves()).isTrue();
+    }
+
+    @Test
+    void groupServesNothingWhileItsLeaderWaitsAtAFailedCommand() {
+        FailedCommandStatus waiting =
+                FailedCommandStatus.newBuilder().setWaitingPosition(101).build();
+        FakeCluster cluster = three().with(1, reply -> reply.setFailedCommands(waiting));
+        assertThat(cluster.text()).startsWith("waiting: 3 of 3 nodes");
+        assertThat(cluster.verdict().state().serves()).isFalse();
+        assertThat(
+                        three().with(2, reply -> reply.setFailedCommands(waiting))
+                                .verdict()
+                                .state()
+                                .serves())
+                .isTrue();
     }
 
     private static FakeCluster withoutLinkFrom2To3(long lostMillis) {

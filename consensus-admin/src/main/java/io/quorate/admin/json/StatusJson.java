@@ -3,6 +3,7 @@ package io.quorate.admin.json;
 import io.quorate.api.Bytes;
 import io.quorate.kv.health.Concern;
 import io.quorate.kv.v1.BackupProgress;
+import io.quorate.kv.v1.FailedCommandStatus;
 import io.quorate.kv.v1.FrontEndStatus;
 import io.quorate.kv.v1.LinkStatus;
 import io.quorate.kv.v1.MemberStatus;
@@ -91,6 +92,9 @@ public final class StatusJson {
         if (reply.hasTransportChange()) {
             object.put("transportChange", transportChange(reply.getTransportChange()));
         }
+        if (reply.hasFailedCommands()) {
+            object.put("failedCommands", failedCommands(reply.getFailedCommands()));
+        }
         if (reply.hasGroup()) {
             object.put("group", reply.getGroup());
         }
@@ -118,6 +122,14 @@ public final class StatusJson {
                 .put("spoolBytes", backup.getSpoolBytes())
                 .put("problem", backup.getProblem().isEmpty() ? null : backup.getProblem())
                 .put("oldKeyMillis", orNull(backup.hasOldKeyMillis(), backup.getOldKeyMillis()));
+    }
+
+    private static Json failedCommands(FailedCommandStatus failed) {
+        return new Json()
+                .put("waitingPosition", failed.getWaitingPosition())
+                .put("cause", failed.getCause())
+                .put("awaited", failed.getAwaitedList())
+                .put("rejectedPosition", failed.getRejectedPosition());
     }
 
     private static Json transportChange(TransportChangeProgress change) {

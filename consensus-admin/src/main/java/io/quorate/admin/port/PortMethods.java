@@ -26,6 +26,8 @@ import io.quorate.admin.v1.FoundReply;
 import io.quorate.admin.v1.FoundRequest;
 import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
+import io.quorate.admin.v1.RejectCommandReply;
+import io.quorate.admin.v1.RejectCommandRequest;
 import io.quorate.admin.v1.TakeSnapshotReply;
 import io.quorate.admin.v1.TakeSnapshotRequest;
 import io.quorate.admin.v1.TransferLeadershipReply;
@@ -151,6 +153,12 @@ final class PortMethods extends HandlerRegistry {
                 (call, request) ->
                         call.whileWaiting(
                                 service.get().takeSnapshot(call.recipient(), call.patience())));
+        unary(
+                ADMIN + "RejectCommand",
+                RejectCommandRequest.getDefaultInstance(),
+                RejectCommandReply.getDefaultInstance(),
+                (call, request) ->
+                        service.get().rejectCommand(call.recipient(), request, call.patience()));
         String backup = ADMIN + "Backup";
         add(
                 descriptor(

@@ -4,6 +4,8 @@ import io.quorate.admin.status.GroupStatus;
 import io.quorate.admin.status.GroupStatuses;
 import io.quorate.admin.v1.BackupPart;
 import io.quorate.admin.v1.BackupRequest;
+import io.quorate.admin.v1.RejectCommandReply;
+import io.quorate.admin.v1.RejectCommandRequest;
 import io.quorate.admin.v1.TakeSnapshotReply;
 import io.quorate.admin.v1.TakeSnapshotRequest;
 import io.quorate.admin.wire.CallFailure;
@@ -40,6 +42,9 @@ public final class ApplicationService implements AutoCloseable {
     private static final MemberRelay<TakeSnapshotRequest, TakeSnapshotReply> SNAPSHOT =
             new MemberRelay<>(
                     "admin-snapshot", TakeSnapshotRequest.parser(), TakeSnapshotReply.parser());
+    private static final MemberRelay<RejectCommandRequest, RejectCommandReply> REJECT =
+            new MemberRelay<>(
+                    "admin-reject", RejectCommandRequest.parser(), RejectCommandReply.parser());
 
     /** The most groups that an error lists. */
     private static final int LISTED_MAX = 20;
@@ -62,6 +67,13 @@ public final class ApplicationService implements AutoCloseable {
                 FAILURES,
                 request -> CompletableFuture.completedStage(open(number).clusterHealth()));
         SNAPSHOT.serve(group, FAILURES, request -> answers(group).takeSnapshot());
+        REJECT.serve(
+                group,
+                FAILURES,
+                request ->
+                        replica.admin()
+                                .rejectCommand(request.getPosition())
+                                .thenApply(done -> RejectCommandReply.getDefaultInstance()));
     }
 
     /**
@@ -115,6 +127,24 @@ public final class ApplicationService implements AutoCloseable {
                 .orElseGet(() -> answers(group).takeSnapshot());
     }
 
+    /** Makes a member reject the failed command at which it waits. */
+    public CompletionStage<RejectCommandReply> rejectCommand(
+            Recipient to, RejectCommandRequest request, Duration timeout) {
+        Group group = group(to);
+        return REJECT.call(group, to.member().orElse(group.context().self()), request, timeout)
+                .exceptionally(
+                        failure -> {
+                            throw rejectionFailed(FAILURES.of(failure));
+                        });
+    }
+
+    /** Unless the member has refused, it may have got the request, and may still carry it out. */
+    private static CallFailure rejectionFailed(CallFailure failure) {
+        return failure.detail().getCode().equals(ErrorCode.INVALID_OPERATION.name())
+                ? failure
+                : new CallFailure(ErrorCode.OUTCOME_UNKNOWN, failure.detail().getMessage());
+    }
+
     /** Starts to send a backup of this node's replica. */
     public OutgoingStream<BackupPart> backup(
             Recipient to, BackupRequest request, ReplySink<BackupPart> sink) {
@@ -144,7 +174,7 @@ public final class ApplicationService implements AutoCloseable {
 
     private Group ownGroup(Recipient to) {
         if (to.member().isPresent()) {
-            throw invalid("only requests for the status and for a snapshot are passed on");
+            throw invalid("this request cannot be passed on to another member");
         }
         return group(to);
     }

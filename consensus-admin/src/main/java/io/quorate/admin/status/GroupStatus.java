@@ -2,12 +2,15 @@ package io.quorate.admin.status;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.FailedCommands;
 import io.quorate.api.MemberVersions;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
+import io.quorate.kv.health.ClusterVerdict;
 import io.quorate.kv.health.Concern;
 import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.v1.ClusterHealthReply;
+import io.quorate.kv.v1.FailedCommandStatus;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.PastSecond;
 import io.quorate.kv.v1.StatusReply;
@@ -70,6 +73,7 @@ public final class GroupStatus {
         member.addTo(status);
         replica.failure().ifPresent(failure -> addFailure(status, failure));
         addVersions(status, replica.versions());
+        addFailedCommands(status, replica.admin().failedCommands());
         replica.history().id().ifPresent(status::setHistory);
         replica.transportChange().ifPresent(change -> StatusNotes.transportChange(status, change));
         replica.concerns().forEach(concern -> StatusNotes.concern(status, concern));
@@ -93,6 +97,21 @@ public final class GroupStatus {
         }
     }
 
+    private static void addFailedCommands(StatusReply.Builder status, FailedCommands failed) {
+        FailedCommandStatus.Builder fields = status.getFailedCommandsBuilder();
+        failed.pending()
+                .ifPresent(
+                        pending ->
+                                fields.setWaitingPosition(pending.position())
+                                        .setCause(
+                                                pending.type()
+                                                        + (pending.message().isEmpty()
+                                                                ? ""
+                                                                : ": " + pending.message())));
+        failed.awaited().forEach(member -> fields.addAwaited(member.value()));
+        failed.lastRejected().ifPresent(last -> fields.setRejectedPosition(last.position()));
+    }
+
     /** A replica may have failed for damage in its files, while its engine only reports a close. */
     private static void addFailure(StatusReply.Builder status, ConsensusError failure) {
         status.setHealth(NodeHealth.FAILED.word());
@@ -111,10 +130,16 @@ public final class GroupStatus {
         boolean hasConcern =
                 Concern.allOf(status(StatusRequest.getDefaultInstance()).build()).stream()
                         .anyMatch(Concern::degrades);
-        return member.clusterHealth(peer -> "", any -> hasConcern);
+        ClusterHealthReply health = member.clusterHealth(peer -> "", any -> hasConcern);
+        return replica.admin().failedCommands().pending().isPresent()
+                ? health.toBuilder().setHealth(ClusterVerdict.State.WAITING.health()).build()
+                : health;
     }
 
-    /** As {@link Readiness#problem}, but also for a replica that has failed or is no member. */
+    /**
+     * As {@link Readiness#problem}, but also for a replica that has failed, is no member, or waits
+     * at a failed command.
+     */
     public CompletionStage<Optional<String>> readProblem() {
         EngineStatus status = replica.engine().status();
         Optional<String> problem =
@@ -123,6 +148,16 @@ public final class GroupStatus {
                 && !status.membership().contains(status.node())) {
             problem = problem.or(() -> Optional.of("is not a member"));
         }
+        problem =
+                problem.or(
+                        () ->
+                                replica.admin()
+                                        .failedCommands()
+                                        .pending()
+                                        .map(
+                                                pending ->
+                                                        "waits at the failed command at position "
+                                                                + pending.position()));
         return problem.isPresent()
                 ? CompletableFuture.completedFuture(problem)
                 : Readiness.problem(replica.engine());

@@ -3,7 +3,7 @@
 import { byId, element, show, showAttribute } from "./dom.js";
 import { ago, asked, bytes, capital, count, duration, isApplication, newest, number, term, time, withTimes } from "./words.js";
 
-const TONES = { healthy: "good", degraded: "warn", "read-only": "bad", "no leader": "warn", "no quorum": "bad", silent: "bad" };
+const TONES = { healthy: "good", degraded: "warn", "read-only": "bad", waiting: "bad", "no leader": "warn", "no quorum": "bad", silent: "bad" };
 const SIGNS = { good: "✓", warn: "!", bad: "✕" };
 const COLOURS = { good: "#1a7f42", warn: "#c77700", bad: "#c4281f" };
 

@@ -9,11 +9,16 @@ import io.quorate.admin.page.ShownApplication.Stateless;
 import io.quorate.admin.status.GroupStatus;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
+import io.quorate.api.Codec;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.Member;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
+import io.quorate.api.TypedStateMachine;
 import io.quorate.runtime.group.Group;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,6 +127,55 @@ class ApplicationPagesTest {
                     .contains("a bad block");
             assertThat(application.get(1, "/health/ready").statusCode()).isEqualTo(503);
         }
+    }
+
+    @Test
+    void groupIsNotReadyWhileItWaitsAtAFailedCommand() throws Exception {
+        try (ShownApplication application = new ShownApplication(folder, 2, Optional.empty())) {
+            Replica replica =
+                    application
+                            .startNode(1)
+                            .add(7, application.members.subList(0, 1), new Failing());
+            await(() -> application.get(1, "/groups/7/health/ready").statusCode() == 200);
+            Member absent = application.members.get(1);
+            replica.admin()
+                    .add(new Member(absent.id(), absent.address(), "", Member.Role.LEARNER))
+                    .toCompletableFuture()
+                    .join();
+
+            replica.submit(Bytes.utf8("a"));
+            await(() -> state(application.json(1, "/groups/7/cluster")).equals("waiting"));
+            long position = replica.admin().failedCommands().pending().orElseThrow().position();
+            String advice =
+                    "quorate cluster reject " + position + " --endpoints localhost:7201 --group 7";
+            await(() -> application.get(1, "/groups/7/cluster").body().contains(advice));
+            assertThat(application.get(1, "/groups/7/health/ready").body())
+                    .contains("not ready", "failed command at position " + position);
+            assertThat(application.get(1, "/groups/7/health/live").statusCode()).isEqualTo(200);
+            assertThat(application.statuses(1).of(7).orElseThrow().clusterHealth().getHealth())
+                    .isEqualTo("unhealthy");
+
+            replica.admin().rejectCommand(position).toCompletableFuture().join();
+            await(() -> application.get(1, "/groups/7/health/ready").statusCode() == 200);
+            assertThat(application.get(1, "/groups/7/status").body()).contains("command-rejected");
+        }
+    }
+
+    private static final class Failing extends TypedStateMachine<String, String> {
+        Failing() {
+            super(Codec.STRING, Codec.STRING);
+        }
+
+        @Override
+        protected String execute(String command) {
+            throw new AssertionError("planted");
+        }
+
+        @Override
+        protected void save(DataOutputStream out) {}
+
+        @Override
+        protected void load(DataInputStream in) {}
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.quorate.spring;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
+import io.quorate.api.FailedCommands;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.support.FutureFailure;
@@ -57,6 +58,11 @@ record ReplicaHealth(String status, Map<String, Object> details) {
         EngineStatus status = replica.engine().status();
         if (!status.membership().contains(status.node())) {
             return Optional.of("is not a member");
+        }
+        Optional<FailedCommands.Failure> pending = replica.admin().failedCommands().pending();
+        if (pending.isPresent()) {
+            return Optional.of(
+                    "waits at the failed command at position " + pending.get().position());
         }
         // The read waits for an election, as a command does.
         return readProblem(replica)

@@ -12,6 +12,7 @@ import io.quorate.api.Codec;
 import io.quorate.api.Election;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateMachine;
@@ -89,6 +90,40 @@ class StarterTest {
                                 "quorate.members=" + address,
                                 "quorate.directory=" + folder);
         application = withoutState.withBean(Sum.class);
+    }
+
+    @Test
+    void aReplicaIsOutOfServiceOnlyWhileItWaitsAtAFailedCommand() {
+        application.run(
+                context -> {
+                    Replica replica = context.getBean(Replica.class);
+                    add(context, 5);
+                    String absent = "127.0.0.1:" + UnusedPorts.find(1).get(0);
+                    replica.admin()
+                            .add(new Member(NodeId.of(2), absent, "", Member.Role.LEARNER))
+                            .toCompletableFuture()
+                            .join();
+
+                    replica.submit(Codec.LONG.encode(Sum.FATAL));
+                    while (replica.admin().failedCommands().pending().isEmpty()) {
+                        Thread.sleep(10);
+                    }
+                    long position =
+                            replica.admin().failedCommands().pending().orElseThrow().position();
+                    assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+                    assertThat(health(context).getDetails())
+                            .containsEntry(
+                                    "problem",
+                                    "the replica waits at the failed command at position "
+                                            + position);
+
+                    replica.admin().rejectCommand(position).toCompletableFuture().join();
+                    while (!health(context).getStatus().equals(Status.UP)) {
+                        Thread.sleep(10);
+                    }
+                    assertThat(health(context).getDetails().toString())
+                            .contains("command-rejected");
+                });
     }
 
     @ParameterizedTest

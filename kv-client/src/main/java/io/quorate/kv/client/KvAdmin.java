@@ -11,6 +11,7 @@ import io.quorate.admin.v1.GetUsersRequest;
 import io.quorate.admin.v1.LoginRequest;
 import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
+import io.quorate.admin.v1.RejectCommandRequest;
 import io.quorate.admin.v1.TransferLeadershipReply;
 import io.quorate.admin.v1.TransferLeadershipRequest;
 import io.quorate.admin.v1.UserTable;
@@ -424,6 +425,17 @@ public final class KvAdmin implements AutoCloseable {
         FoundRequest request =
                 FoundRequest.newBuilder().setNode(node.map(NodeId::value).orElse(0)).build();
         return calls.callNode(endpoint, KvMethod.FOUND, request);
+    }
+
+    /**
+     * Has an application's replica {@linkplain io.quorate.api.GroupAdmin#rejectCommand reject the
+     * failed command} at which it waits. <b>This may lose an acknowledged command.</b> The client's
+     * config should name only that replica.
+     */
+    public void rejectCommand(long position) {
+        RejectCommandRequest request =
+                RejectCommandRequest.newBuilder().setPosition(position).build();
+        calls.write(KvMethod.REJECT_COMMAND, request, calls.deadline());
     }
 
     /**

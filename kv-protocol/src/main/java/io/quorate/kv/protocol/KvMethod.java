@@ -22,6 +22,8 @@ import io.quorate.admin.v1.MovePlan;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.admin.v1.PlanMovesRequest;
+import io.quorate.admin.v1.RejectCommandReply;
+import io.quorate.admin.v1.RejectCommandRequest;
 import io.quorate.admin.v1.SetUsersReply;
 import io.quorate.admin.v1.StartMovesReply;
 import io.quorate.admin.v1.TakeSnapshotReply;
@@ -238,6 +240,14 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     FoundRequest.getDefaultInstance(),
                     FoundReply.getDefaultInstance());
 
+    /** Only the admin port of an application serves this. */
+    public static final KvMethod<RejectCommandRequest, RejectCommandReply> REJECT_COMMAND =
+            call(
+                    "RejectCommand",
+                    KvRole.ADMIN,
+                    RejectCommandRequest.getDefaultInstance(),
+                    RejectCommandReply.getDefaultInstance());
+
     public static final KvMethod<GetUsersRequest, UserTable> GET_USERS =
             call(
                     "GetUsers",
@@ -330,6 +340,7 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     TAKE_SNAPSHOT,
                     BACKUP,
                     FOUND,
+                    REJECT_COMMAND,
                     GET_USERS,
                     SET_USERS,
                     LOGIN,

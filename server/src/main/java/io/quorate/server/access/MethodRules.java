@@ -88,6 +88,7 @@ public record MethodRules(Scope scope, Effect effect, Need need, Audit audit, Me
         add(KvMethod.TAKE_SNAPSHOT, CLUSTER, CHANGES, REPLICA, AUDITED, METERED);
         add(KvMethod.BACKUP, CLUSTER, READS, SERVING, AUDITED, METERED);
         add(KvMethod.FOUND, CLUSTER, CHANGES, SERVING, AUDITED, METERED);
+        add(KvMethod.REJECT_COMMAND, CLUSTER, CHANGES, REPLICA, AUDITED, METERED);
         add(KvMethod.GET_USERS, USERS, READS, QUORUM, UNAUDITED, METERED);
         add(KvMethod.SET_USERS, USERS, CHANGES, QUORUM, UNAUDITED, METERED);
         add(KvMethod.LOGIN, USERS, READS, SERVING, UNAUDITED, METERED);

@@ -79,6 +79,7 @@ class AccessTableTest {
                     Map.entry("TakeSnapshot", KvRole.ADMIN),
                     Map.entry("Backup", KvRole.ADMIN),
                     Map.entry("Found", KvRole.ADMIN),
+                    Map.entry("RejectCommand", KvRole.ADMIN),
                     Map.entry("GetUsers", KvRole.ADMIN),
                     Map.entry("SetUsers", KvRole.ADMIN),
                     Map.entry("ListNamespaces", KvRole.MONITOR),
