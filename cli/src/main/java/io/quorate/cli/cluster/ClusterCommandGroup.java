@@ -51,6 +51,7 @@ public final class ClusterCommandGroup extends JsonCommand implements Subcommand
                 .with("move", ClusterMoveCommand.class)
                 .with("remove", ClusterRemoveCommand.class)
                 .with("replace", ClusterReplaceCommand.class)
+                .with("reject", ClusterRejectCommand.class)
                 .with("resize", ClusterResizeCommand.class)
                 .with("rebalance", ClusterRebalanceCommand.class)
                 .with("drain", ClusterDrainCommand.class)

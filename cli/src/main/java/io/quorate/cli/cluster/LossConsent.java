@@ -8,8 +8,8 @@ import java.io.PrintWriter;
 import picocli.CommandLine.Option;
 
 /**
- * The option {@code --yes}, and the confirmation that is required before a cluster continues
- * without its quorum.
+ * The option {@code --yes}, and the confirmation that is required before a step that may lose
+ * acknowledged writes.
  */
 final class LossConsent {
 
@@ -56,7 +56,8 @@ final class LossConsent {
                 .formatted(numbers, oldStart);
     }
 
-    private void require(String plan, String risks, PrintWriter err) throws IOException {
+    /** As {@link #require(String, PrintWriter)}, with other risks than those of a lost quorum. */
+    void require(String plan, String risks, PrintWriter err) throws IOException {
         err.println(plan);
         err.println(risks);
         if (!yes) {

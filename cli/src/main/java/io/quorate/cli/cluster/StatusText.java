@@ -126,7 +126,11 @@ final class StatusText {
             NodeReplies nodes, IntPredicate canRestart, IntPredicate isWiped, String again) {
         ClusterVerdict verdict = nodes.verdict();
         boolean allUp = verdict.nodes().stream().allMatch(node -> node.condition().isUp());
-        boolean isAdvised = verdict.state().serves() && allUp && !verdict.concerns().isEmpty();
+        // A group that waits has a quorum, and its concern says how to end the wait.
+        boolean isAdvised =
+                (verdict.state() == ClusterVerdict.State.WAITING
+                                || (verdict.state().serves() && allUp))
+                        && !verdict.concerns().isEmpty();
         if (verdict.state() == ClusterVerdict.State.HEALTHY || isAdvised) {
             return Optional.empty();
         }
@@ -154,7 +158,8 @@ final class StatusText {
     /** The command neither starts an application's replicas, nor sees their folders. */
     private static String applicationAdvice(NodeReplies nodes, int down, String again) {
         boolean hasGroups = nodes.replies().values().stream().anyMatch(StatusReply::hasGroup);
-        if (!nodes.verdict().state().serves()) {
+        ClusterVerdict.State state = nodes.verdict().state();
+        if (!state.serves() && state != ClusterVerdict.State.WAITING) {
             return "start the nodes that are down; if they are lost for good, restore a backup, or see: "
                     + (hasGroups
                             ? "quorate cluster salvage --help"

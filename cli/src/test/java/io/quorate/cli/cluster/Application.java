@@ -132,6 +132,9 @@ final class Application implements AutoCloseable {
     }
 
     static final class Counter extends TypedStateMachine<Integer, Integer> {
+        /** The amount at which every replica fails, after it has changed its state. */
+        static final int FAILING = -13;
+
         private int sum;
 
         Counter() {
@@ -141,6 +144,9 @@ final class Application implements AutoCloseable {
         @Override
         protected Integer execute(Integer amount) {
             sum += amount;
+            if (amount == FAILING) {
+                throw new AssertionError("planted");
+            }
             return sum;
         }
 

@@ -94,6 +94,8 @@ class ClusterCommandTest {
                             "--timeout",
                             "60");
             assertThat(status.err()).contains("has no groups");
+            assertThat(cluster.cluster("reject", "1", "--yes").err())
+                    .contains("this is a key-value server");
             String leader = cluster.endpoint(cluster.leader());
             Cli found = Cli.run("cluster", "found", "--endpoints", leader, "--timeout", "60");
             assertThat(found.out()).as(found.err()).contains("nothing was changed");
