@@ -11,6 +11,7 @@ import io.quorate.testkit.submit.StateMachineCheck;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,6 +93,26 @@ class StateMachineCheckTest {
     @Test
     void aCorrectStateMachinePasses() {
         check(Visits::new);
+    }
+
+    @Test
+    void aFailureThatAGroupRejectsOnlyAfterAskingAllMembersIsFound() {
+        class Overflowing extends Visits {
+            @Override
+            protected Long execute(String page) {
+                throw new StackOverflowError("too deep");
+            }
+        }
+        class Unreadable extends Visits {
+            @Override
+            protected Long execute(String page) {
+                throw new UncheckedIOException(new IOException("malformed"));
+            }
+        }
+        assertThatThrownBy(() -> check(Overflowing::new))
+                .hasMessageContaining("StackOverflowError: too deep");
+        assertThatThrownBy(() -> check(Unreadable::new))
+                .hasMessageContaining("IOException: malformed");
     }
 
     @Test

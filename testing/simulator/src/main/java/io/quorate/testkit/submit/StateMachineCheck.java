@@ -31,6 +31,11 @@ import java.util.function.Supplier;
  * restore every field. Mark fields that are not part of the state {@code transient}, or say what to
  * compare with {@link #comparing}. Commands may have up to 3,900 bytes.
  *
+ * <p>It also fails at an exception that may be the trouble of one machine, such as an {@link Error}
+ * or an {@link java.io.IOException}. A running group {@linkplain io.quorate.api.FailedCommands
+ * rejects} such a command, but only when it has heard from every member. To reject a command on
+ * purpose, throw another exception.
+ *
  * <p>Each replica has its own clocks, which are decades apart: {@code System.currentTimeMillis} and
  * {@code nanoTime}, and all of {@code java.time}, {@code Date} and {@code Calendar}. It also has
  * its own order of {@code Set.of} and {@code Map.of}. For that, the check loads an agent into the
