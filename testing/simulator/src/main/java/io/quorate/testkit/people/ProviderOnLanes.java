@@ -14,8 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** A real provider, whose engines {@code factory} creates on simulated lanes. */
-record ProviderOnLanes(EngineProvider real, Function<EngineContext, ConsensusEngine> factory)
+/**
+ * A real provider, whose engines {@code factory} creates on simulated lanes. Internal.
+ *
+ * @hidden
+ */
+public record ProviderOnLanes(EngineProvider real, Function<EngineContext, ConsensusEngine> factory)
         implements EngineProvider {
 
     @Override
