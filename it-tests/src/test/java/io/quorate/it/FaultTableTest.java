@@ -177,7 +177,7 @@ class FaultTableTest {
     private String submit(String site) {
         FaultyCode.Typed state = new FaultyCode.Typed(fault);
         Replica replica = start(state);
-        fault.arm(site);
+        fault.armOnce(site);
         List<CompletionStage<?>> stage = new ArrayList<>();
         Throwable direct = catchThrowable(() -> stage.add(replica.typed(state).submit("a")));
         if (direct != null) {
@@ -202,7 +202,7 @@ class FaultTableTest {
                             }
                         };
                 Replica replica = start(state)) {
-            fault.arm("execute");
+            fault.armOnce("execute");
             return effectOn(replica.typed(state).submit("a"), replica);
         }
     }
@@ -211,7 +211,7 @@ class FaultTableTest {
         Replica replica = start(new FaultyCode.Typed(fault));
         fault.arm("onGroupTimer");
         replica.submit(Bytes.utf8("timer"));
-        return logged(replica);
+        return compared(replica, logged(replica));
     }
 
     private String query() {
@@ -355,10 +355,17 @@ class FaultTableTest {
         if (failure instanceof CommandFailedException rejection) {
             assertThat(rejection.type()).isEqualTo(fault.thrown().getClass().getName());
             assertThat(rejection.getCause()).isSameAs(fault.thrown());
-            return unlessStopped(replica, "command rejected");
+            return compared(replica, unlessStopped(replica, "command rejected"));
         }
         return unlessStopped(
                 replica, failure instanceof ConsensusException ? "command refused" : "stage fails");
+    }
+
+    /** The only member agrees with itself, so each comparison ends in a rejection. */
+    private static String compared(Replica replica, String effect) {
+        boolean hasCompared =
+                replica.failure().isEmpty() && replica.admin().failedCommands().rejected() == 1;
+        return hasCompared ? "members compare" : effect;
     }
 
     private String logged(Replica replica) {

@@ -27,6 +27,7 @@ final class FaultyCode {
         private final Throwable thrown;
         private final Set<ClassLoader> loaders = ConcurrentHashMap.newKeySet();
         private volatile String site = "";
+        private volatile boolean isOnce;
 
         Fault(Throwable thrown) {
             this.thrown = thrown;
@@ -52,13 +53,25 @@ final class FaultyCode {
             site = at;
         }
 
+        /** The earlier commands then succeed again, when the replica undoes the failed one. */
+        void armOnce(String at) {
+            isOnce = true;
+            arm(at);
+        }
+
         void disarm() {
             site = "";
         }
 
         boolean at(String here) {
             loaders.add(Thread.currentThread().getContextClassLoader());
-            return !site.equals(here) || throwUndeclared(thrown);
+            if (!site.equals(here)) {
+                return true;
+            }
+            if (isOnce) {
+                disarm();
+            }
+            return throwUndeclared(thrown);
         }
     }
 

@@ -23,6 +23,7 @@ import io.quorate.api.TypedFeed;
 import io.quorate.api.TypedReplica;
 import io.quorate.it.ReplicaGroup.Journal;
 import io.quorate.runtime.restore.Backups;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -448,6 +449,12 @@ class FeedTest {
                     throw new UncheckedIOException(new IOException("failed on purpose"));
                 }
                 return super.execute(command);
+            }
+
+            /** The command cannot be undone, so the replica stops. */
+            @Override
+            protected void load(DataInputStream in) throws IOException {
+                throw new IOException("failed on purpose");
             }
         }
         try (NodeCluster nodes = new NodeCluster(folder, 1, "inmemory", b -> b)) {

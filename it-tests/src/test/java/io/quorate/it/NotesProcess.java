@@ -20,10 +20,14 @@ import java.util.List;
  */
 final class NotesProcess {
 
+    /** The system property with the note on which the state machine fails. */
+    static final String FAILING_NOTE = "notes.failing";
+
     private NotesProcess() {}
 
     public static void main(String[] arguments) {
-        RecordedApplication.Notes notes = new RecordedApplication.Notes();
+        RecordedApplication.Notes notes =
+                new RecordedApplication.Notes(System.getProperty(FAILING_NOTE));
         try (Replica replica = start(1, notes, arguments)) {
             new BufferedReader(new InputStreamReader(System.in, UTF_8))
                     .lines()

@@ -45,10 +45,17 @@ final class RecordedApplication {
     static final class Notes extends TypedStateMachine<String, String> {
         private static final Instant DUE = Instant.parse("2200-01-01T00:00:00Z");
 
+        private final String failing;
         private String notes = "";
 
         Notes() {
+            this(null);
+        }
+
+        /** It fails with an error on that note. */
+        Notes(String failing) {
             super(Codec.STRING, Codec.STRING);
+            this.failing = failing;
         }
 
         @Override
@@ -59,6 +66,9 @@ final class RecordedApplication {
         /** Returns all notes. One whose timer was set already ends with "again". */
         @Override
         protected String execute(String note) {
+            if (note.equals(failing)) {
+                throw new StackOverflowError(note);
+            }
             boolean isKnown = groupContext().timer(note).equals(Optional.of(DUE));
             groupContext().setTimer(note, DUE);
             notes += note + (isKnown ? " again;" : ";");

@@ -7,16 +7,11 @@ import io.quorate.api.FeedPlace;
 import io.quorate.api.Positioned;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteGroup;
-import io.quorate.process.SameJava;
-import io.quorate.process.UnusedPorts;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -31,75 +26,42 @@ class RemoteFailOverTest {
 
     private static final int OUTSTANDING = 64;
 
-    private final Process[] replicas = new Process[3];
-    private final List<String> addresses = new ArrayList<>();
-
     @TempDir private Path folder;
+    private CounterProcesses replicas;
 
     @AfterEach
     void killReplicas() {
-        Arrays.stream(replicas)
-                .filter(Objects::nonNull)
-                .forEach(replica -> replica.destroyForcibly().onExit().join());
-    }
-
-    private void start(int index) throws IOException {
-        List<String> command = new ArrayList<>(SameJava.command(RemoteCounter.class));
-        command.addAll(
-                List.of(
-                        "" + (index + 1),
-                        folder.resolve("n" + index).toString(),
-                        addresses.get(3 + index)));
-        command.addAll(addresses.subList(0, 3));
-        replicas[index] =
-                new ProcessBuilder(command)
-                        .redirectError(
-                                ProcessBuilder.Redirect.appendTo(
-                                        folder.resolve(index + ".log").toFile()))
-                        .start();
-    }
-
-    private boolean leads(int index) throws IOException {
-        replicas[index].getOutputStream().write(0);
-        replicas[index].getOutputStream().flush();
-        String line = "";
-        while (!line.matches("LEADS|FOLLOWS")) {
-            line =
-                    Objects.requireNonNull(
-                            replicas[index].inputReader(StandardCharsets.UTF_8).readLine(),
-                            "the replica has exited");
-        }
-        return line.equals("LEADS");
+        replicas.close();
     }
 
     private int killLeader() throws IOException {
-        int index = 0;
-        while (!leads(index)) {
-            index = (index + 1) % replicas.length;
+        int id = 1;
+        while (!replicas.leads(id)) {
+            id = id % CounterProcesses.COUNT + 1;
         }
-        replicas[index].destroyForcibly().onExit().join();
-        return index;
+        replicas.kill(id);
+        return id;
     }
 
     @Test
     void eachCommandIsAppliedOnceAndInOrderAndTheFeedHasThemAll() throws Exception {
-        UnusedPorts.find(6).forEach(port -> addresses.add("127.0.0.1:" + port));
-        for (int i = 0; i < replicas.length; i++) {
-            start(i);
-        }
+        replicas = new CounterProcesses(folder, "raft");
+        replicas.start(1, 2, 3);
         try (RemoteClient client =
-                RemoteClient.builder(addresses.get(3)).timeout(Duration.ofSeconds(60)).connect()) {
+                RemoteClient.builder(replicas.clientPorts().get(0))
+                        .timeout(Duration.ofSeconds(60))
+                        .connect()) {
             RemoteGroup<String, Long> group = client.typed(Codec.STRING, Codec.LONG);
             List<CompletableFuture<Long>> results = new ArrayList<>();
             FeedReader<String, Long> reader = FeedReader.of(group.feed(FeedPlace.START));
-            for (int i = 0; i < replicas.length; i++) {
-                leads(i);
+            for (int id = 1; id <= CounterProcesses.COUNT; id++) {
+                replicas.leads(id);
             }
             for (int round = 0; round < 2; round++) {
                 submit(group, results, 1_000);
                 int killed = killLeader();
                 submit(group, results, 1_000);
-                start(killed);
+                replicas.start(killed);
             }
             Positioned<Long> last = group.submitWithPosition("last").toCompletableFuture().join();
 

@@ -55,7 +55,7 @@ class ScheduledBackupTest {
                         "20ms"));
     }
 
-    private static void awaitBackup(Replica replica) {
+    static void awaitBackup(Replica replica) {
         await(
                 "the backups to catch up",
                 () ->

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.support.DurableFiles;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -197,6 +199,44 @@ class UpgradeIT {
                         .isEqualTo(expected.toString());
                 assertThat(replica.admin().digest().toCompletableFuture().join().isEqual())
                         .isTrue();
+            }
+        } finally {
+            old.destroyForcibly().waitFor();
+        }
+    }
+
+    /** A released member cannot take part in a verdict, so the new one stops as it does. */
+    @Test
+    void aCommandThatFailsBesideAReleasedReplicaStopsBothUntilTheCodeIsMended() throws Exception {
+        String[] arguments = argumentsOfTwo("raft", "thrift");
+        List<String> command = commandOf(NotesProcess.class, arguments);
+        ProcessBuilder mended =
+                new ProcessBuilder(List.copyOf(command))
+                        .redirectError(directory.resolve("mended.log").toFile());
+        command.add(1, "-D" + NotesProcess.FAILING_NOTE + "=bad");
+        Process old =
+                new ProcessBuilder(command)
+                        .redirectError(directory.resolve("old.log").toFile())
+                        .start();
+        try {
+            RecordedApplication.Notes failing = new RecordedApplication.Notes("bad");
+            try (Replica replica = NotesProcess.start(2, failing, arguments)) {
+                assertThat(submitAt(old, "old1")).isEqualTo("old1;");
+                lead(replica, 2);
+
+                replica.typed(failing).submit("bad");
+
+                await("node 2 to stop", () -> replica.failure().isPresent());
+                assertThat(replica.failure()).containsInstanceOf(ConsensusError.ApplyFailed.class);
+                assertThat(replica.admin().failedCommands().rejected()).isZero();
+            }
+            old.destroyForcibly().waitFor();
+
+            old = mended.start();
+            try (Replica replica =
+                    NotesProcess.start(2, new RecordedApplication.Notes(), arguments)) {
+                assertThat(submitAt(old, "old2")).isEqualTo("old1;bad;old2;");
+                assertThat(join(replica.admin().digest()).isEqual()).isTrue();
             }
         } finally {
             old.destroyForcibly().waitFor();

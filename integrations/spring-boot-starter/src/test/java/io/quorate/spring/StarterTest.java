@@ -585,10 +585,12 @@ class StarterTest {
     }
 
     static final class Sum extends TypedStateMachine<Long, Long> {
+        /** Stops the replica: this command fails, and so does the load that would undo it. */
         static final long FATAL = -1;
 
         volatile List<String> log = new CopyOnWriteArrayList<>();
         private long sum;
+        private boolean isBroken;
 
         Sum() {
             super(Codec.LONG, Codec.LONG);
@@ -597,6 +599,7 @@ class StarterTest {
         @Override
         protected Long execute(Long number) {
             if (number == FATAL) {
+                isBroken = true;
                 throw new UncheckedIOException(new IOException("planned by the test"));
             }
             log.add("added " + number);
@@ -611,6 +614,9 @@ class StarterTest {
 
         @Override
         protected void load(DataInputStream in) throws IOException {
+            if (isBroken) {
+                throw new IOException("planned by the test");
+            }
             sum = in.readLong();
         }
 
