@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -58,11 +59,20 @@ final class ForwardedOperations implements Operations {
     private final PeerCalls calls;
     private final Polls polls;
 
-    ForwardedOperations(ConsensusEngine engine, Operations own, PeerCalls calls, Polls polls) {
+    /**
+     * @param awaitsVerdict whether this replica applies nothing, since a command has failed
+     */
+    ForwardedOperations(
+            ConsensusEngine engine,
+            Operations own,
+            PeerCalls calls,
+            Polls polls,
+            BooleanSupplier awaitsVerdict) {
         this.engine = engine;
         this.calls = calls;
         this.polls = polls;
-        serve(VIEW, none -> confirmed(own));
+        // A read would wait for the verdict, and the verdict may wait for a change of the members.
+        serve(VIEW, none -> awaitsVerdict.getAsBoolean() ? own.view() : confirmed(own));
         serve(CHANGE_MEMBERS, own::changeMembers);
         serve(TRANSFER, own::transferLeadership);
         serve(CHANGE_ENGINE, own::changeEngine);

@@ -161,7 +161,13 @@ public final class Group implements AutoCloseable {
                 switchable.isPresent() ? switchable.get() : Generations.fixed(engine.name());
         Polls polls = parts.add(new Polls(lanes, Duration.ofMillis(100), Integer.MAX_VALUE));
         this.leader = new LeaderOperations(engine, generations, polls, plan.addressProblem);
-        this.operations = new ForwardedOperations(engine, leader, calls, polls);
+        this.operations =
+                new ForwardedOperations(
+                        engine,
+                        leader,
+                        calls,
+                        polls,
+                        () -> verdicts.filter(Verdicts::isAwaited).isPresent());
         this.backups = newBackupTaker(plan);
         this.clusterCheck =
                 new ClusterCheck(

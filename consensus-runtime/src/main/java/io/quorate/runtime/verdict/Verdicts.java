@@ -115,6 +115,10 @@ public final class Verdicts implements AutoCloseable {
     private volatile @Nullable Trial trial;
 
     private Step lastLogged = Step.NONE;
+
+    /** The step that was tried once more after a shortage, since a peer had gone on. */
+    private Step lastChance = Step.NONE;
+
     private boolean hasNews;
     private long pollNanos = POLL_NANOS_MIN;
     private long nextPollNanos;
@@ -207,6 +211,11 @@ public final class Verdicts implements AutoCloseable {
                 last.map(each -> each.verdict.failure()),
                 waiting.map(each -> each.failed().failure()),
                 waiting.map(Wait::nodes).orElse(List.of()));
+    }
+
+    /** Whether this replica applies nothing until the group has a verdict. */
+    public boolean isAwaited() {
+        return standing.awaitsVerdict();
     }
 
     public List<Concern> concerns() {
@@ -420,9 +429,12 @@ public final class Verdicts implements AutoCloseable {
         Docket own = standing.docket();
         long waitedNanos = lanes.nanoTime() - open.sinceNanos;
         if (failure.isShortage()) {
-            if (step.position() < own.frontier.position()) {
+            boolean isBehind = step.position() < own.frontier.position();
+            if (isBehind && step.equals(lastChance)) {
                 stopAt(failure, "a peer has gone on");
-            } else if (waitedNanos >= Math.max(RETRY_NANOS, failure.nanos())) {
+            } else if (isBehind || waitedNanos >= Math.max(RETRY_NANOS, failure.nanos())) {
+                // What has ended the peer's shortage may have ended this one too.
+                lastChance = isBehind ? step : Step.NONE;
                 endTrial();
             }
         } else if (own.verdictOf(step) != null) {
