@@ -39,6 +39,9 @@ final class Learner {
      */
     private long chosen;
 
+    /** The newest configuration that was chosen before it could be handed on; 0 if none. */
+    private long waitingConfiguration;
+
     /**
      * The newest commit that a leader has announced: its proposals in {@code commitBallot} above
      * {@code commitBase} and up to {@code commitUpTo} are chosen.
@@ -153,17 +156,35 @@ final class Learner {
     /**
      * Hands chosen slots to the state machine, in order. Stops at the first slot that is not chosen
      * or whose {@link #neededLsn} is not durable, or when too many bytes wait to be applied.
+     *
+     * <p>That limit never holds up a configuration, since the state machine may itself wait for the
+     * change of members. The acceptor's limit bounds the slots before it.
      */
     void advance(Effects<PaxosMessage> effects) {
-        while (aheadBytes < applyAheadBytes) {
+        handOnChosen(effects);
+        long scanned = Math.max(decided, chosen);
+        chosen = firstMissing() - 1;
+        if (scanned < chosen) {
+            for (Slot slot : acceptor.slots().between(scanned + 1, chosen)) {
+                waitingConfiguration = changesMembers(slot) ? slot.number : waitingConfiguration;
+            }
+            handOnChosen(effects);
+        }
+        observeDecided(decided);
+    }
+
+    private void handOnChosen(Effects<PaxosMessage> effects) {
+        while (aheadBytes < applyAheadBytes || decided < waitingConfiguration) {
             Slot slot = acceptor.slots().get(decided + 1);
             if (slot == null || !slot.chosen || !acceptor.isDurable(neededLsn(slot))) {
                 break;
             }
             handOn(slot, effects);
         }
-        chosen = firstMissing() - 1;
-        observeDecided(decided);
+    }
+
+    private static boolean changesMembers(Slot slot) {
+        return slot.value != null && slot.value.kind() == Value.Kind.CONFIGURATION;
     }
 
     /**
@@ -172,9 +193,7 @@ final class Learner {
      * find the configuration in the log until a snapshot contains it.
      */
     private static long neededLsn(Slot slot) {
-        boolean changesMembers =
-                slot.value != null && slot.value.kind() == Value.Kind.CONFIGURATION;
-        return changesMembers ? slot.lsn : slot.settledLsn;
+        return changesMembers(slot) ? slot.lsn : slot.settledLsn;
     }
 
     private void handOn(Slot slot, Effects<PaxosMessage> effects) {
