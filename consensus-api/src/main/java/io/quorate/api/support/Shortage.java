@@ -1,5 +1,6 @@
 package io.quorate.api.support;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.Optional;
@@ -48,15 +49,22 @@ public enum Shortage {
      */
     public static boolean isCertain(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            String text =
-                    cause instanceof FileSystemException named
-                            ? named.getReason()
-                            : cause.getMessage();
-            if (cause instanceof IOException && text != null && SYSTEM_TEXTS.contains(text)) {
+            if (cause instanceof IOException known && SYSTEM_TEXTS.contains(reasonOf(known))) {
                 return true;
             }
         }
         return false;
+    }
+
+    private static String reasonOf(IOException failure) {
+        String message = String.valueOf(failure.getMessage());
+        if (failure instanceof FileNotFoundException && message.endsWith(")")) {
+            // The streams of java.io say "path (reason)".
+            return message.substring(message.lastIndexOf('(') + 1, message.length() - 1);
+        }
+        return failure instanceof FileSystemException named
+                ? String.valueOf(named.getReason())
+                : message;
     }
 
     /** Whether this shortage caused a failure. */
