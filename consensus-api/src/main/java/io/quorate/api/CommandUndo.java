@@ -28,7 +28,12 @@ public abstract class CommandUndo {
     public final void expect(boolean willUndo) {
         isExpected = willUndo;
         blame = null;
+        if (!willUndo) {
+            onBatchEnd();
+        }
     }
+
+    void onBatchEnd() {}
 
     final boolean isExpected() {
         return isExpected;

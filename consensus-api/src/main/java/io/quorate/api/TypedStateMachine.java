@@ -32,7 +32,7 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
 
     private final StateLock lock = new StateLock();
 
-    private final CommandUndo undo = new Reload();
+    private final Reload undo = new Reload();
 
     private volatile long lastApplied;
 
@@ -116,6 +116,7 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
                 ThrownExceptions.log("the timer '" + name + "'", e);
             }
             isBroken = false;
+            undo.onTimerFired();
         } finally {
             endChange();
         }
@@ -292,6 +293,26 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
 
     /** Keeps queries waiting, since the state passes through old positions. */
     private final class Reload extends CommandUndo {
+
+        private boolean hasFiredTimer;
+
+        /**
+         * A timer is undone too if a later one at its position fails. The caller holds the lock.
+         */
+        void onTimerFired() {
+            if (isExpected()) {
+                hasFiredTimer = true;
+                lock.setPaused(true);
+            }
+        }
+
+        @Override
+        void onBatchEnd() {
+            if (hasFiredTimer) {
+                hasFiredTimer = false;
+                set(isBroken, false);
+            }
+        }
 
         @Override
         public void rollBack() {
