@@ -104,7 +104,7 @@ class StarterTest {
                             .toCompletableFuture()
                             .join();
 
-                    replica.submit(Codec.LONG.encode(Sum.FATAL));
+                    replica.submit(Codec.LONG.encode(Sum.FAILING));
                     while (replica.admin().failedCommands().pending().isEmpty()) {
                         Thread.sleep(10);
                     }
@@ -588,6 +588,8 @@ class StarterTest {
         /** Stops the replica: this command fails, and so does the load that would undo it. */
         static final long FATAL = -1;
 
+        static final long FAILING = -2;
+
         volatile List<String> log = new CopyOnWriteArrayList<>();
         private long sum;
         private boolean isBroken;
@@ -598,8 +600,8 @@ class StarterTest {
 
         @Override
         protected Long execute(Long number) {
-            if (number == FATAL) {
-                isBroken = true;
+            if (number == FATAL || number == FAILING) {
+                isBroken = number == FATAL;
                 throw new UncheckedIOException(new IOException("planned by the test"));
             }
             log.add("added " + number);
