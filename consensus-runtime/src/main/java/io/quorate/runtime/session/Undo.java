@@ -2,6 +2,8 @@ package io.quorate.runtime.session;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.CommandUndo;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
@@ -176,10 +178,14 @@ public final class Undo implements StateMachine {
         try {
             // An interrupt that the command has left would close the files that are read here.
             Thread.interrupted();
-            if ((blame == null && !isShortage)
-                    || !Attempt.run(() -> returnTo(before), thrown::addSuppressed)) {
+            if (blame == null && !isShortage) {
                 return null;
             }
+            Attempt.run(
+                    () -> returnTo(before),
+                    trouble -> {
+                        throw notUndone(step, cause, trouble);
+                    });
             List<Bytes> results = earlier.isEmpty() ? List.of() : sessions.apply(earlier);
             failure = new Failure(step, cause, isShortage, nanoTime.getAsLong() - begun);
             isIntact = true;
@@ -187,6 +193,19 @@ public final class Undo implements StateMachine {
         } finally {
             typed.end(isIntact);
         }
+    }
+
+    private static ConsensusException notUndone(Step step, Throwable cause, Throwable trouble) {
+        String detail =
+                cause
+                        + "; it could not be undone, because of "
+                        + trouble
+                        + ". Remove that cause, and start this replica again";
+        ConsensusException failure =
+                new ConsensusException(
+                        new ConsensusError.ApplyFailed(step.position(), detail), cause);
+        failure.addSuppressed(trouble);
+        return failure;
     }
 
     private Step stepOf(CommandUndo.Blame blame) {

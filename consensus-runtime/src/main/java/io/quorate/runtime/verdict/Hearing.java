@@ -114,25 +114,25 @@ record Hearing(EngineStatus status, Peers peers) {
     /**
      * Whether a replica in doubt may report a step. A command that was acknowledged has been in the
      * logs of a majority, so if all of those have restarted with faulty code, most are in doubt.
+     *
+     * @param membersPosition where the members have last changed. That majority was of those at the
+     *     step, so later ones prove nothing
      */
-    boolean outweighsDoubt(Step step) {
+    boolean outweighsDoubt(Step step, long membersPosition) {
         Report ofPeers = reportOfPeers(step);
-        return (ofPeers != null && ofPeers.isForced()) || !isMajority(id -> !isSure(id, step));
+        return ofPeers != null
+                && (ofPeers.isForced()
+                        || (membersPosition <= step.position()
+                                && !isMajority(id -> !isSure(id, step))));
     }
 
     /** The members without which a report cannot become the verdict. */
     List<NodeId> awaited(Report own) {
-        return others(id -> !own.leftOut().contains(id) && !agrees(id, own) && !abstains(id, own));
+        return others(id -> !own.leftOut().contains(id) && !agrees(id, own));
     }
 
     private boolean agrees(NodeId id, Report own) {
         return own.equals(reportOf(id, own.step()));
-    }
-
-    /** A newcomer that has tried nothing yet learns of the report before it does. */
-    private boolean abstains(NodeId id, Report own) {
-        Testimony testimony = peers.testimony(id);
-        return testimony != null && !testimony.isInformed() && !own.counts(id);
     }
 
     /**

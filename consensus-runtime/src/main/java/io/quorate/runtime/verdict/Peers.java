@@ -158,8 +158,8 @@ final class Peers {
         return Boolean.FALSE.equals(peer(id).isCapable);
     }
 
-    /** Whether a peer has served or used the topic when it was last heard. */
-    boolean isCapable(NodeId id) {
-        return Boolean.TRUE.equals(peer(id).isCapable);
+    /** Whether a peer's release is unknown, since it has neither asked nor answered in this run. */
+    boolean isUnheard(NodeId id) {
+        return peer(id).isCapable == null;
     }
 }

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  *
  * @param verdict what the group decides if all have failed
  * @param membersVersion the newest membership that a reporter has known
- * @param members those that the reporters have known, in order. A node that is added later does not
- *     try the step, since a verdict may be reached without it
+ * @param members those that the reporters have known, in order. A node that is added later adopts
+ *     the report without trying the step, since a verdict may have been reached without it
  * @param leftOut those that an operator has given up on, in order
  * @param isForced whether an operator has asked for the verdict
  */

@@ -19,7 +19,7 @@ final class Standing {
     /**
      * What may be applied now.
      *
-     * @param docket as it is stored
+     * @param docket its report and its verdicts are durable
      * @param isInformed see {@link Testimony#isInformed}
      * @param failure of this run of the replica, until it has an outcome
      */
@@ -65,7 +65,7 @@ final class Standing {
     }
 
     /** The stored docket, with all that the state has shown since. */
-    synchronized Docket docket() {
+    synchronized Docket known() {
         Docket docket = permit.docket().withState(position, lastRejected);
         Undo.Failure failure = permit.failure();
         return failure == null || failure.isShortage() ? docket : docket.passedUpTo(failure.step());
@@ -104,7 +104,7 @@ final class Standing {
         boolean hasPassed = false;
         while (!ahead.isEmpty() && ahead.get(0).position() <= position) {
             Step step = ahead.remove(0);
-            missed = missed == null && lastRejected.isBefore(step) ? step : missed;
+            missed = missed == null && hasApplied(step) ? step : missed;
             hasPassed = true;
         }
         return hasPassed;
@@ -141,16 +141,28 @@ final class Standing {
 
     // ---- the lane of the verdicts ----
 
-    void onStored(Docket stored) {
+    /** A step that only a newer docket rejects, and that the state has applied; null if none. */
+    synchronized @Nullable Step missedOf(Docket newer) {
+        return newsIn(newer).stream().filter(this::hasApplied).findFirst().orElse(null);
+    }
+
+    private List<Step> newsIn(Docket newer) {
+        return newer.verdicts.stream()
+                .map(Verdict::step)
+                .filter(permit.docket().newest()::isBefore)
+                .toList();
+    }
+
+    private boolean hasApplied(Step step) {
+        return step.position() <= position && lastRejected.isBefore(step);
+    }
+
+    void setDocket(Docket next) {
         change(
                 old -> {
-                    Step known = old.docket().newest();
-                    stored.verdicts.stream()
-                            .map(Verdict::step)
-                            .filter(known::isBefore)
-                            .forEach(ahead::add);
+                    ahead.addAll(newsIn(next));
                     passVerdicts();
-                    return new Permit(stored, old.isInformed(), old.failure());
+                    return new Permit(next, old.isInformed(), old.failure());
                 });
     }
 

@@ -32,6 +32,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -92,7 +93,12 @@ public final class Verdicts implements AutoCloseable {
             Verdict proposed,
             boolean isSure,
             Membership members,
-            long sinceNanos) {}
+            long sinceNanos) {
+
+        Trial among(Membership newer) {
+            return new Trial(failure, proposed, isSure, newer, sinceNanos);
+        }
+    }
 
     private record Rejection(Verdict verdict, long count, long atNanos) {}
 
@@ -105,8 +111,8 @@ public final class Verdicts implements AutoCloseable {
     private final UndoBudget budget = new UndoBudget();
     private final AtomicBoolean isReviewDue = new AtomicBoolean();
 
-    /** A replica that has stopped at a report cannot have applied anything beyond it. */
-    private final boolean hasStoppedAtReport;
+    /** A replica that has stopped at a sure report cannot have applied anything beyond it. */
+    private final boolean hasStoppedSure;
 
     private volatile boolean isRunning;
     private volatile @Nullable Wait wait;
@@ -135,11 +141,11 @@ public final class Verdicts implements AutoCloseable {
         this.self = parts.context.self();
         this.lanes = parts.lanes;
         this.standing = new Standing(stored);
-        this.hasStoppedAtReport = stored.report != null;
+        this.hasStoppedSure = stored.isSure;
         this.compacted = stored.newest();
         this.alarm = new Alarm(lanes, this::reviewSoon);
         this.peers =
-                new Peers(parts.calls, this::onLane, () -> standing.docket().newest(), new Heard());
+                new Peers(parts.calls, this::onLane, () -> standing.known().newest(), new Heard());
         peers.serve(this::testify);
         parts.undo.setHistory(
                 (state, position) ->
@@ -164,7 +170,7 @@ public final class Verdicts implements AutoCloseable {
         engine().addListener(this::onEvent);
         nextPollNanos = lanes.nanoTime();
         isRunning = true;
-        if (standing.isHeld() || hasStoppedAtReport) {
+        if (standing.isHeld() || standing.known().report != null) {
             reviewSoon();
         }
     }
@@ -188,7 +194,7 @@ public final class Verdicts implements AutoCloseable {
         // In this order, so that a report which the answer lacks has at least these members.
         EngineStatus status = engine().lastStatus();
         Standing.Permit permit = standing.permit();
-        Docket docket = standing.docket().since(newest);
+        Docket docket = standing.known().since(newest);
         Trial open = trial;
         boolean isCounted =
                 permit.failure() == null
@@ -291,7 +297,7 @@ public final class Verdicts implements AutoCloseable {
 
         @Override
         public void onNews(NodeId peer, Step newest) {
-            if (isRunning && (needsAnswers() || standing.docket().newest().isBefore(newest))) {
+            if (isRunning && (needsAnswers() || standing.known().newest().isBefore(newest))) {
                 peers.ask(peer, false);
             }
         }
@@ -305,7 +311,7 @@ public final class Verdicts implements AutoCloseable {
     private boolean needsAnswers() {
         Standing.Permit permit = standing.permit();
         return permit.failure() != null
-                || standing.docket().report != null
+                || standing.known().report != null
                 || (!permit.isInformed() && standing.isHeld());
     }
 
@@ -334,7 +340,7 @@ public final class Verdicts implements AutoCloseable {
         }
         if (isRunning) {
             wait = waitIn(hearing);
-            standing.setAwaitsVerdict(wait != null || isAbstaining(hearing));
+            standing.setAwaitsVerdict(wait != null);
             compactIfDue();
             poll(hearing);
         }
@@ -343,8 +349,10 @@ public final class Verdicts implements AutoCloseable {
     private void beginTrial(Undo.@Nullable Failure failure, EngineStatus status) {
         if (failure == null) {
             trial = null;
+            return;
         }
-        if (failure == null || (trial != null && trial.failure.equals(failure))) {
+        if (trial != null && trial.failure.equals(failure)) {
+            trial = trial.among(status.membership());
             return;
         }
         Step step = failure.step();
@@ -361,7 +369,7 @@ public final class Verdicts implements AutoCloseable {
         boolean isFlood = !failure.isShortage() && budget.spend(failure.nanos(), now);
         long shedUpTo = isFlood ? Math.max(step.position(), status.decided()) : 0;
         boolean isSure =
-                hasStoppedAtReport || step.position() > engine().ownHistory().inheritedPosition();
+                hasStoppedSure || step.position() > engine().ownHistory().inheritedPosition();
         trial =
                 new Trial(
                         failure,
@@ -375,7 +383,7 @@ public final class Verdicts implements AutoCloseable {
 
     /** Takes over the peers' verdicts, and their successes where these let the state go on. */
     private void learn(Hearing hearing) {
-        Docket own = standing.docket();
+        Docket own = standing.known();
         Docket merged = hearing.learn(own);
         boolean isInformed = standing.permit().isInformed();
         boolean informs = !isInformed && hearing.informs(merged);
@@ -387,7 +395,7 @@ public final class Verdicts implements AutoCloseable {
             store(merged);
         } else if (hasMoved && !isInformed && !informs) {
             // Nothing here needs to survive a crash.
-            standing.onStored(merged);
+            standing.setDocket(merged);
         }
         if (informs) {
             standing.onInformed();
@@ -397,14 +405,15 @@ public final class Verdicts implements AutoCloseable {
     private void judge(Hearing hearing) {
         decideOnTrial(hearing);
 
-        Docket own = standing.docket();
+        Docket own = standing.known();
         Report report = own.report;
         if (report == null) {
+            adoptReport(hearing, own);
             return;
         }
         Report ofPeers = hearing.reportOfPeers(report.step());
         Report merged = ofPeers == null ? report : report.merge(ofPeers);
-        if (hearing.confirms(merged) && isDecided(hearing.status())) {
+        if (hearing.confirms(merged) && membersPosition(hearing) <= hearing.status().decided()) {
             store(own.withVerdict(merged.verdict()));
             decideOnTrial(hearing);
         } else if (!merged.equals(report)) {
@@ -412,10 +421,18 @@ public final class Verdicts implements AutoCloseable {
         }
     }
 
-    /** Whether the members are decided. An engine shows new ones earlier, by their position. */
-    private boolean isDecided(EngineStatus status) {
+    /** A newcomer does not try a step whose report does not count it, and promises so in turn. */
+    private void adoptReport(Hearing hearing, Docket own) {
+        Report pending = hearing.reportOfPeers(own.frontier);
+        if (pending != null && !pending.counts(self) && !standing.permit().isInformed()) {
+            store(own.withReport(pending, false));
+        }
+    }
+
+    /** The position of the members' last change. An engine shows it before it is decided. */
+    private long membersPosition(Hearing hearing) {
         long offset = engine().generation().map(Generation::versions).orElse(0L);
-        return status.membership().version() - offset <= status.decided();
+        return hearing.status().membership().version() - offset;
     }
 
     /** Ends a trial that has an outcome, or reports its failure if that is allowed. */
@@ -426,7 +443,7 @@ public final class Verdicts implements AutoCloseable {
         }
         Undo.Failure failure = open.failure;
         Step step = failure.step();
-        Docket own = standing.docket();
+        Docket own = standing.known();
         long waitedNanos = lanes.nanoTime() - open.sinceNanos;
         if (failure.isShortage()) {
             boolean isBehind = step.position() < own.frontier.position();
@@ -441,15 +458,27 @@ public final class Verdicts implements AutoCloseable {
             endTrial();
         } else if (step.isBefore(own.frontier)) {
             stopAt(failure, "the command has succeeded at a peer, or here before a restart");
-        } else if (own.report == null && hasHeardReleases(hearing, waitedNanos)) {
-            if (!hearing.others(peers::isOlder).isEmpty()) {
-                stopAt(failure, "no command can be rejected while a member runs an older release");
-            } else if (own.verdicts.size() >= VERDICTS_MAX) {
-                stopAt(failure, "no further command can be rejected until a snapshot succeeds");
-            } else if (open.isSure || hearing.outweighsDoubt(step)) {
-                store(own.withReport(reportOf(open, hearing), open.isSure));
-            }
+        } else if (own.report == null) {
+            report(open, hearing, waitedNanos);
         }
+    }
+
+    private void report(Trial open, Hearing hearing, long waitedNanos) {
+        Docket own = standing.known();
+        Step step = open.failure.step();
+        if (!hearing.others(id -> peers.isOlder(id) && !isBeingAsked(id)).isEmpty()) {
+            stopAt(open.failure, "no command can be rejected while a member runs an older release");
+        } else if (own.verdicts.size() >= VERDICTS_MAX) {
+            stopAt(open.failure, "no further command can be rejected until a snapshot succeeds");
+        } else if (knowsReleases(hearing, step, waitedNanos)
+                && (open.isSure || hearing.outweighsDoubt(step, membersPosition(hearing)))) {
+            store(own.withReport(reportOf(open, hearing), open.isSure));
+        }
+    }
+
+    /** Whether no question to a peer has ended since the latest failure. */
+    private boolean isBeingAsked(NodeId peer) {
+        return peers.contact(peer) == Peers.Contact.UNKNOWN;
     }
 
     private void endTrial() {
@@ -458,9 +487,13 @@ public final class Verdicts implements AutoCloseable {
     }
 
     /** Beside an older release, a report would keep mended code from applying the command. */
-    private boolean hasHeardReleases(Hearing hearing, long waitedNanos) {
-        return hearing.others(id -> peers.contact(id) == Peers.Contact.UNKNOWN).stream()
-                .allMatch(id -> peers.isCapable(id) && waitedNanos >= PATIENCE_NANOS);
+    private boolean knowsReleases(Hearing hearing, Step step, long waitedNanos) {
+        Predicate<NodeId> mayBeOlder =
+                id ->
+                        peers.isUnheard(id)
+                                || peers.isOlder(id)
+                                || (isBeingAsked(id) && waitedNanos < PATIENCE_NANOS);
+        return hearing.others(mayBeOlder).isEmpty() || hearing.reportOfPeers(step) != null;
     }
 
     private static Report reportOf(Trial open, Hearing hearing) {
@@ -489,21 +522,30 @@ public final class Verdicts implements AutoCloseable {
         if (isClosed) {
             throw new ConsensusError.Closed().asException();
         }
+        Step missed = standing.missedOf(next);
+        if (missed != null) {
+            // A verdict that is stored counts as known to the state after a restart.
+            stopAsDiverged(missed);
+            throw new ConsensusError.Closed().asException();
+        }
         parts.context.storage().putNote(Docket.keyOf(parts.context.group()), next.encode());
-        Docket before = standing.permit().docket();
-        Step awaited =
-                trial != null
-                        ? trial.failure.step()
-                        : before.report != null ? before.frontier : null;
-        Verdict verdict =
-                awaited == null || before.verdictOf(awaited) != null
-                        ? null
-                        : next.verdictOf(awaited);
-        if (verdict != null) {
+        Step awaited = awaitedStep();
+        Verdict verdict = next.verdictOf(awaited);
+        if (verdict != null && standing.permit().docket().verdictOf(awaited) == null) {
             onRejected(verdict);
         }
-        standing.onStored(next);
+        standing.setDocket(next);
         hasNews = true;
+    }
+
+    /** The step at which this replica has failed, or which it has reported; else none. */
+    private Step awaitedStep() {
+        Trial open = trial;
+        Report report = standing.permit().docket().report;
+        if (open != null) {
+            return open.failure.step();
+        }
+        return report == null ? Step.NONE : report.step();
     }
 
     private void onRejected(Verdict verdict) {
@@ -518,7 +560,7 @@ public final class Verdicts implements AutoCloseable {
     }
 
     private boolean forceNow(long position) {
-        Docket own = standing.docket();
+        Docket own = standing.known();
         Trial open = trial;
         Wait waiting = wait;
         if (waiting == null || waiting.failed().step().position() != position) {
@@ -539,7 +581,7 @@ public final class Verdicts implements AutoCloseable {
         }
 
         Hearing hearing = new Hearing(engine().status(), peers);
-        if (!hearing.others(id -> peers.contact(id) == Peers.Contact.UNKNOWN).isEmpty()) {
+        if (!hearing.others(this::isBeingAsked).isEmpty()) {
             return false;
         }
         List<NodeId> silent = hearing.silent();
@@ -568,7 +610,7 @@ public final class Verdicts implements AutoCloseable {
     }
 
     private @Nullable Wait waitIn(Hearing hearing) {
-        Docket own = standing.docket();
+        Docket own = standing.known();
         Trial open = trial;
         if (own.report != null) {
             List<NodeId> older = hearing.others(peers::isOlder);
@@ -583,7 +625,7 @@ public final class Verdicts implements AutoCloseable {
         if (open.failure.isShortage()) {
             return new Wait(open.proposed, Wait.Reason.SHORTAGE, List.of());
         }
-        if (open.isSure) {
+        if (open.isSure && hearing.silent().isEmpty()) {
             // Its report is about to be stored.
             return null;
         }
@@ -593,18 +635,13 @@ public final class Verdicts implements AutoCloseable {
                 : new Wait(open.proposed, Wait.Reason.DOUBT, hearing.doubtful(open.failure.step()));
     }
 
-    private boolean isAbstaining(Hearing hearing) {
-        return !standing.permit().isInformed()
-                && hearing.reportOfPeers(standing.docket().frontier) != null;
-    }
-
     /**
      * Takes a snapshot after a verdict, so that the next failure of a state in memory replays
      * little, and so that old verdicts can be forgotten: no peer then gets their commands from this
      * log.
      */
     private void compactIfDue() {
-        Docket own = standing.docket();
+        Docket own = standing.known();
         boolean isInMemory = !(parts.context.stateMachine() instanceof DurableStateMachine);
         if (compacted.isBefore(own.newest())
                 && !own.verdicts.isEmpty()
@@ -616,7 +653,7 @@ public final class Verdicts implements AutoCloseable {
     }
 
     private void forgetUpTo(long snapshotPosition) {
-        Docket own = standing.docket();
+        Docket own = standing.known();
         if (own.verdicts.size() > 2 * VERDICTS_KEPT) {
             store(own.keeping(VERDICTS_KEPT, snapshotPosition));
         }
@@ -624,7 +661,7 @@ public final class Verdicts implements AutoCloseable {
 
     /** Asks the peers whose answers are needed, and those that may lack the newest verdict. */
     private void poll(Hearing hearing) {
-        Docket own = standing.docket();
+        Docket own = standing.known();
         boolean needsAll = needsAnswers();
         List<NodeId> due =
                 hearing.witnesses().stream().filter(id -> needsAll || mayLack(id, own)).toList();
@@ -661,7 +698,7 @@ public final class Verdicts implements AutoCloseable {
         isClosed = true;
         isRunning = false;
         wait = null;
-        Docket last = standing.docket();
+        Docket last = standing.known();
         if (wasOpen && standing.position() > 0) {
             Attempt.run(
                     () -> storeAtClose(last),

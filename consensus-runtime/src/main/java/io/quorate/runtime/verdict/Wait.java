@@ -16,7 +16,9 @@ record Wait(Verdict failed, Reason reason, List<NodeId> nodes) {
         /** The nodes have neither failed nor succeeded yet. */
         MEMBERS,
 
-        /** The nodes have had the command before a restart, and are most of the voters. */
+        /**
+         * The nodes may have had the command before a restart; see {@link Hearing#outweighsDoubt}.
+         */
         DOUBT,
 
         /** The nodes run a release without verdicts. */

@@ -228,7 +228,10 @@ final class History {
     void checkEnd(State last) {
         Set<State> kept = Set.copyOf(last.line().toList());
         for (Step step : steps) {
-            checkFate(step, last.has(step));
+            // A timer is lost with the command that sets it.
+            if (!step.isTimer || last.steps().anyMatch(each -> step.equals(each.timer))) {
+                checkFate(step, last.has(step));
+            }
         }
         int[] seenDepth = new int[sightings.size() + 1];
         for (int i = 0; i < sightings.size(); i++) {
@@ -252,8 +255,7 @@ final class History {
         } else if (isKept && !step.failedAt.isEmpty()) {
             cases.accept(step.failedAt.size() == 1 ? "failed at one" : "failed at some");
         } else if (!isKept && !step.succeededAt.isEmpty()) {
-            // A timer is also lost with the command that sets it.
-            if (!mayLose(step) || (step.failedAt.isEmpty() && !step.isTimer)) {
+            if (!mayLose(step) || step.failedAt.isEmpty()) {
                 fleet.fail("the group has lost " + step.explain());
             }
             cases.accept(step.overruled.isEmpty() ? "lost by a removal" : "lost by rejectCommand");

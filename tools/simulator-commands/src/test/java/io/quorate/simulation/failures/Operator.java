@@ -6,6 +6,7 @@ import io.quorate.api.GroupAdmin;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.generation.Generation;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.Fleet;
 import io.quorate.testkit.sim.SimRandom;
@@ -21,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The operator of a world. It changes the members and the engine, deploys code, and starts a
- * replica that has stopped with mended code. It ends a wait only if a member stays down or most
- * voters are in doubt; the group must end all others by itself.
+ * replica that has stopped with mended code. It ends a wait only if a member stays down, or if
+ * restarts leave too much doubt; the group must end all others by itself.
  *
  * <p>A step may begin to succeed at a node at any time. It begins to fail there only across a clean
  * close, or when all nodes are killed at once. No group can tell a minority that has succeeded, was
@@ -127,7 +128,10 @@ final class Operator {
 
     private void planChange() {
         List<Node> members = world.members;
-        Optional<Node> spare = world.nodes.stream().filter(node -> node.boots() == 0).findFirst();
+        Optional<Node> spare =
+                world.nodes.stream()
+                        .filter(node -> node.boots() == 0 && !members.contains(node))
+                        .findFirst();
         if (random.chance(0.35) && down == null) {
             changeEngine();
         } else if (members.size() > FailureWorld.FOUNDERS && down == null && random.chance(0.6)) {
@@ -216,6 +220,7 @@ final class Operator {
     private void lose(Node node) {
         boolean keepsQuorum =
                 tasks.isEmpty()
+                        && !world.running().isEmpty()
                         && world.running().stream()
                                 .allMatch(each -> each.status().membership().voters().size() > 2);
         if (down == null && keepsQuorum && troubleNanos != Long.MAX_VALUE) {
@@ -230,9 +235,15 @@ final class Operator {
     private void deployBadCode() {
         troubleNanos = Long.MAX_VALUE;
         fleet.log("bad code is deployed");
+        // Those that wait are sure to have tried nothing later, so only a minority may be in doubt.
+        boolean isAnyWaiting =
+                world.running().stream()
+                        .anyMatch(each -> each.failedCommands().pending().isPresent());
         List<Step> steps = history.steps();
         for (Step step : steps.subList(Math.max(0, steps.size() - 8), steps.size())) {
-            if (step.isSound() && random.chance(0.4)) {
+            if (step.isSound()
+                    && random.chance(0.4)
+                    && (!isAnyWaiting || step.succeededAt.isEmpty())) {
                 brokenByDeployment.add(step);
                 world.nodes.forEach(node -> step.failing.add(node.id()));
             }
@@ -345,19 +356,26 @@ final class Operator {
                 world.note("wait ended by a removal");
                 remove(down);
             }
-        } else if (isMemberDown || mayBeInDoubt(members)) {
+        } else if (isMemberDown || mayBeInDoubt(process, members)) {
             overrule(process, step, isMemberDown);
         }
     }
 
-    private boolean mayBeInDoubt(Membership members) {
-        long restarted =
-                members.voters().stream()
-                        .filter(voter -> world.node(voter).loggedBeforeRestart >= waitPosition)
-                        .count();
+    private boolean mayBeInDoubt(NodeProcess process, Membership members) {
+        List<Member> restarted =
+                members.members().stream()
+                        .filter(each -> world.node(each.id()).loggedBeforeRestart >= waitPosition)
+                        .toList();
+        long offset =
+                process.group().generations().generation().map(Generation::versions).orElse(0L);
+        boolean isInDoubt =
+                members.version() - offset > waitPosition
+                        ? !restarted.isEmpty()
+                        : 2 * restarted.stream().filter(Member::isVoter).count()
+                                > members.voters().size();
         boolean awaitsRollBack =
                 trouble == Trouble.DEPLOYMENT_ROLLED_BACK && !brokenByDeployment.isEmpty();
-        return 2 * restarted > members.voters().size() && !awaitsRollBack;
+        return isInDoubt && !awaitsRollBack;
     }
 
     /**
