@@ -122,7 +122,7 @@ class StarterTest {
                         Thread.sleep(10);
                     }
                     assertThat(health(context).getDetails().toString())
-                            .contains("command-rejected");
+                            .contains("has skipped the command at position " + position);
                 });
     }
 
