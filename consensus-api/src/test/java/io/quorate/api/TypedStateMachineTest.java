@@ -91,6 +91,18 @@ class TypedStateMachineTest {
     }
 
     @Test
+    void aQueryDoesNotSeeATimerUntilItsBatchHasEnded() {
+        sum.commandUndo().expect(true);
+        sum.applyGroupTimer("any");
+
+        CompletableFuture<Long> read =
+                sum.runQuery(() -> sum.value, Runnable::run).toCompletableFuture();
+        assertThat(read).isNotDone();
+        sum.commandUndo().expect(false);
+        assertThat(read).isCompletedWithValue(0L);
+    }
+
+    @Test
     void aCommandThatCannotBeDecodedIsRefusedOrStopsTheReplica() {
         Sum lopsided =
                 new Sum(Codec.of(value -> new byte[1], bytes -> ByteBuffer.wrap(bytes).getLong()));

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -149,7 +150,11 @@ class AwaitedMemberTest {
     /** Returns the result of a command that has failed at nodes 1 and 2, while node 3 is down. */
     private CompletableFuture<String> failWithoutNode3(
             String engine, Brittle kind, boolean isOnNodes) throws IOException {
-        group = new BrittleGroup(folder, engine, kind, isOnNodes);
+        // With this limit, the commands behind the failed one fill what the engine hands on.
+        Map<String, String> settings = Map.of("apply_ahead_bytes_max", "1KiB");
+        group =
+                new BrittleGroup(
+                        folder, engine, kind, isOnNodes, each -> each.engine(engine, settings));
         group.begin(FAULTY);
         group.lead(1);
         group.stop(3);
