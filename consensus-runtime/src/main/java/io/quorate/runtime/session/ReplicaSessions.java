@@ -336,6 +336,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
      *
      * @hidden
      */
+    @SuppressWarnings("exports")
     public void checkCommandsOver(PeerCalls calls) {
         CodecCalls created = new CodecCalls(calls, context);
         created.serve(clocks.announcements(), code, lanes);
