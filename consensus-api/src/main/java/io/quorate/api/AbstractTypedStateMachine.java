@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import io.quorate.api.support.Shortage;
 import java.util.concurrent.Flow;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -168,9 +169,13 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
      * @param decision null for a timer
      */
     final RuntimeException blame(@Nullable Decision decision, Throwable failure) {
-        commandUndo()
-                .setBlame(
-                        new CommandUndo.Blame(decision == null ? 0 : decision.position(), failure));
+        return blame(decision, failure, Shortage.isCertain(failure));
+    }
+
+    final RuntimeException blame(
+            @Nullable Decision decision, Throwable failure, boolean isShortage) {
+        long position = decision == null ? 0 : decision.position();
+        commandUndo().setBlame(new CommandUndo.Blame(position, failure, isShortage));
         if (decision != null) {
             thrown.keep(decision, failure);
         }

@@ -15,9 +15,10 @@ public abstract class CommandUndo {
      * A failure whose cause may be the command or this machine. Internal.
      *
      * @param position that of the command; 0 for a timer
+     * @param isShortage whether the machine has lacked disk space or file descriptors
      * @hidden
      */
-    public record Blame(long position, Throwable thrown) {}
+    public record Blame(long position, Throwable thrown, boolean isShortage) {}
 
     private boolean isExpected;
     private @Nullable Blame blame;
@@ -28,7 +29,9 @@ public abstract class CommandUndo {
     public final void expect(boolean willUndo) {
         isExpected = willUndo;
         blame = null;
-        if (!willUndo) {
+        if (willUndo) {
+            HeapReserve.renew();
+        } else {
             onBatchEnd();
         }
     }

@@ -1,6 +1,7 @@
 package io.quorate.api;
 
 import io.quorate.api.support.CommandBoundary;
+import io.quorate.api.support.Shortage;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -266,6 +267,7 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
             } catch (StoreFailed e) {
                 throw e.reason;
             } catch (Throwable e) {
+                HeapReserve.releaseAfter(e);
                 // First, since the application may only have passed on a failure of the disk.
                 boolean isBatchLeft = store.undoCommand();
                 if (ApplicationCode.mayBeLocal(e)) {
@@ -288,7 +290,9 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
         } catch (TransactionalStore.UncertainFailure e) {
             throw blame(decision, Objects.requireNonNullElse(e.getCause(), e));
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw Shortage.of(e).isPresent()
+                    ? blame(decision, e, true)
+                    : new UncheckedIOException(e);
         }
     }
 

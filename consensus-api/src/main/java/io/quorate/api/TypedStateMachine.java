@@ -110,6 +110,7 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
             try {
                 onGroupTimer(name);
             } catch (Throwable e) {
+                HeapReserve.releaseAfter(e);
                 if (ApplicationCode.mayBeLocal(e)) {
                     throw blame(null, e);
                 }
@@ -152,6 +153,7 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
             checkVersionInUse(command);
             result = execute(command);
         } catch (Throwable e) {
+            HeapReserve.releaseAfter(e);
             if (ApplicationCode.mayBeLocal(e)) {
                 throw blame(decision, e);
             }

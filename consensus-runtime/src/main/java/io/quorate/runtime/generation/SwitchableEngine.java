@@ -332,11 +332,11 @@ public final class SwitchableEngine
      * @hidden
      */
     @Override
-    public CompletionStage<Long> compact() {
+    public void dropTail() {
         RunningGeneration running = serving;
-        return running != null && running.engine() instanceof HostedEngine hosted
-                ? hosted.compact()
-                : snapshot();
+        if (running != null && running.engine() instanceof HostedEngine hosted) {
+            hosted.dropTail();
+        }
     }
 
     /**

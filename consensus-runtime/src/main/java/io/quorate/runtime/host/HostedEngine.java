@@ -6,7 +6,6 @@ import io.quorate.api.OperationProgress;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
@@ -27,10 +26,8 @@ public interface HostedEngine {
 
     Listeners listeners();
 
-    /**
-     * Takes a snapshot, releases as much of the log as possible, and gives the snapshot's position.
-     */
-    CompletionStage<Long> compact();
+    /** Releases the log that the snapshot covers, as far as no peer is known to need it. */
+    void dropTail();
 
     /**
      * The engine's status when it was last composed, for frequent callers. Its leader, members and

@@ -379,13 +379,11 @@ public final class ReplicaEngine<M>
      * @hidden
      */
     @Override
-    public CompletionStage<Long> compact() {
-        return snapshot()
-                .thenApply(
-                        position -> {
-                            Objects.requireNonNull(loop).dropTail();
-                            return position;
-                        });
+    public void dropTail() {
+        CoreLoop<M> running = loop;
+        if (running != null) {
+            running.dropTail();
+        }
     }
 
     private @Nullable CoreLoop<M> runningFor(Capability needed, CompletableFuture<?> outcome) {

@@ -51,11 +51,13 @@ public final class Undo implements StateMachine {
     /**
      * A failure that was undone. Internal.
      *
-     * @param isShortage whether the machine lacks a resource, so that no command is to blame
+     * @param isShortage whether the machine lacks a resource, so that the step is tried again
+     * @param isExact whether this very step has failed; else the commit of the batch that it begins
      * @param nanos the time that the batch and undoing it have taken
      * @hidden
      */
-    public record Failure(Step step, Throwable thrown, boolean isShortage, long nanos) {}
+    public record Failure(
+            Step step, Throwable thrown, boolean isShortage, boolean isExact, long nanos) {}
 
     private final StateMachine sessions;
     private final CommandUndo typed;
@@ -170,7 +172,7 @@ public final class Undo implements StateMachine {
         CommandUndo.Blame blame = typed.blame();
         Step step = blame == null ? new Step(decisions.get(0).position(), 0) : stepOf(blame);
         Throwable cause = FutureFailure.of(blame == null ? thrown : blame.thrown());
-        boolean isShortage = blame == null ? isShortageOfStore(thrown) : Shortage.isCertain(cause);
+        boolean isShortage = blame == null ? isShortageOfStore(thrown) : blame.isShortage();
         List<Decision> earlier =
                 decisions.stream().takeWhile(each -> each.position() < step.position()).toList();
 
@@ -186,13 +188,26 @@ public final class Undo implements StateMachine {
                     trouble -> {
                         throw notUndone(step, cause, trouble);
                     });
-            List<Bytes> results = earlier.isEmpty() ? List.of() : sessions.apply(earlier);
-            failure = new Failure(step, cause, isShortage, nanoTime.getAsLong() - begun);
+            List<Bytes> results = earlier.isEmpty() ? List.of() : applyAgain(earlier);
+            if (failure == null) {
+                failure =
+                        new Failure(
+                                step,
+                                cause,
+                                isShortage,
+                                blame != null,
+                                nanoTime.getAsLong() - begun);
+            }
             isIntact = true;
             return results;
         } finally {
             typed.end(isIntact);
         }
+    }
+
+    /** A store may fail at these too, as on a full disk. In memory, queries may have seen them. */
+    private List<Bytes> applyAgain(List<Decision> earlier) {
+        return sessions instanceof DurableSessions ? apply(earlier) : sessions.apply(earlier);
     }
 
     private static ConsensusException notUndone(Step step, Throwable cause, Throwable trouble) {

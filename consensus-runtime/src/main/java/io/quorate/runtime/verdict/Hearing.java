@@ -91,6 +91,16 @@ record Hearing(EngineStatus status, Peers peers) {
                 && isMajority(id -> id.equals(self()) || tells.test(id));
     }
 
+    /**
+     * Whether the leader has forgotten verdicts that a docket lacks, about commands that are here.
+     */
+    boolean isBeyond(Docket own) {
+        Testimony leader = status.leader().map(peers::testimony).orElse(null);
+        return leader != null
+                && !own.reaches(leader.docket())
+                && status.decided() > leader.docket().horizon.position();
+    }
+
     boolean isMajority(Predicate<NodeId> condition) {
         return 2 * countVoters(condition) > countVoters(any -> true);
     }
@@ -119,11 +129,16 @@ record Hearing(EngineStatus status, Peers peers) {
      *     step, so later ones prove nothing
      */
     boolean outweighsDoubt(Step step, long membersPosition) {
+        return isForced(step)
+                || (reportOfPeers(step) != null
+                        && membersPosition <= step.position()
+                        && !isMajority(id -> !isSure(id, step)));
+    }
+
+    /** Whether an operator has asked a peer to reject a step. */
+    boolean isForced(Step step) {
         Report ofPeers = reportOfPeers(step);
-        return ofPeers != null
-                && (ofPeers.isForced()
-                        || (membersPosition <= step.position()
-                                && !isMajority(id -> !isSure(id, step))));
+        return ofPeers != null && ofPeers.isForced();
     }
 
     /** The members without which a report cannot become the verdict. */

@@ -115,6 +115,7 @@ public final class Verdicts implements AutoCloseable {
     private final boolean hasStoppedSure;
 
     private volatile boolean isRunning;
+    private volatile boolean lacksVerdicts;
     private volatile @Nullable Wait wait;
     private volatile @Nullable Rejection lastRejection;
 
@@ -170,12 +171,16 @@ public final class Verdicts implements AutoCloseable {
         engine().addListener(this::onEvent);
         nextPollNanos = lanes.nanoTime();
         isRunning = true;
+        dropUncoveredLog();
         if (standing.isHeld() || standing.known().report != null) {
             reviewSoon();
         }
     }
 
     private void onEvent(EngineEvent event) {
+        if (event.kind() == EngineEvent.Kind.MEMBERSHIP_CHANGED) {
+            dropUncoveredLog();
+        }
         boolean matters =
                 event.kind() == EngineEvent.Kind.LEADER_CHANGED
                         || event.kind() == EngineEvent.Kind.MEMBERSHIP_CHANGED;
@@ -229,6 +234,16 @@ public final class Verdicts implements AutoCloseable {
         Rejection last = lastRejection;
         if (waiting != null) {
             return List.of(waiting.concernOf(self));
+        }
+        if (lacksVerdicts) {
+            return List.of(
+                    new Concern(
+                            "command-failed",
+                            "node "
+                                    + self
+                                    + " applies nothing, since its log has commands whose rejections the group has forgotten",
+                            "unless it gets a snapshot soon, replace this member",
+                            ""));
         }
         if (last == null || lanes.nanoTime() - last.atNanos > CONCERN_NANOS) {
             return List.of();
@@ -340,6 +355,7 @@ public final class Verdicts implements AutoCloseable {
         }
         if (isRunning) {
             wait = waitIn(hearing);
+            lacksVerdicts = !standing.permit().isInformed() && hearing.isBeyond(standing.known());
             standing.setAwaitsVerdict(wait != null);
             compactIfDue();
             poll(hearing);
@@ -445,7 +461,10 @@ public final class Verdicts implements AutoCloseable {
         Step step = failure.step();
         Docket own = standing.known();
         long waitedNanos = lanes.nanoTime() - open.sinceNanos;
-        if (failure.isShortage()) {
+        if (own.verdictOf(step) != null || step.position() <= standing.position()) {
+            // A peer's snapshot may have passed the step, by a verdict that never came here.
+            endTrial();
+        } else if (failure.isShortage() && !hearing.isForced(step)) {
             boolean isBehind = step.position() < own.frontier.position();
             if (isBehind && step.equals(lastChance)) {
                 stopAt(failure, "a peer has gone on");
@@ -454,8 +473,6 @@ public final class Verdicts implements AutoCloseable {
                 lastChance = isBehind ? step : Step.NONE;
                 endTrial();
             }
-        } else if (own.verdictOf(step) != null) {
-            endTrial();
         } else if (step.isBefore(own.frontier)) {
             stopAt(failure, "the command has succeeded at a peer, or here before a restart");
         } else if (own.report == null) {
@@ -576,7 +593,8 @@ public final class Verdicts implements AutoCloseable {
                                             ? ""
                                             : ", but at " + waiting.failed().step().position()));
         }
-        if (waiting.reason() == Wait.Reason.SHORTAGE || waiting.reason() == Wait.Reason.OLDER) {
+        boolean isOfCommit = own.report == null && open != null && !open.failure.isExact();
+        if (isOfCommit || waiting.reason() == Wait.Reason.OLDER) {
             throw invalid(waiting.concernOf(self).message());
         }
 
@@ -646,9 +664,9 @@ public final class Verdicts implements AutoCloseable {
         if (compacted.isBefore(own.newest())
                 && !own.verdicts.isEmpty()
                 && own.newest().position() <= standing.position()
-                && (isInMemory || own.verdicts.size() > VERDICTS_KEPT)) {
+                && (isInMemory || own.verdicts.size() > 2 * VERDICTS_KEPT)) {
             compacted = own.newest();
-            engine().compact().thenAccept(position -> onLane(() -> forgetUpTo(position)));
+            engine().snapshot().thenAccept(position -> onLane(() -> forgetUpTo(position)));
         }
     }
 
@@ -656,6 +674,17 @@ public final class Verdicts implements AutoCloseable {
         Docket own = standing.known();
         if (own.verdicts.size() > 2 * VERDICTS_KEPT) {
             store(own.keeping(VERDICTS_KEPT, snapshotPosition));
+            dropUncoveredLog();
+        }
+    }
+
+    /**
+     * Keeps a new member from getting commands whose verdicts are forgotten. A restart may bring
+     * released entries back, so once is not enough. Any thread may call this.
+     */
+    private void dropUncoveredLog() {
+        if (!standing.permit().docket().horizon.equals(Step.NONE)) {
+            engine().dropTail();
         }
     }
 

@@ -24,6 +24,7 @@ record Wait(Verdict failed, Reason reason, List<NodeId> nodes) {
         /** The nodes run a release without verdicts. */
         OLDER,
 
+        /** This machine lacks disk space or file descriptors. */
         SHORTAGE
     }
 
@@ -62,8 +63,8 @@ record Wait(Verdict failed, Reason reason, List<NodeId> nodes) {
                     new Concern(
                             "command-failed",
                             problem,
-                            "free disk space or file descriptors; the replica tries the command again by itself",
-                            "");
+                            "free disk space or file descriptors, and the replica tries the command again by itself; or, if the command needs more than any disk has, reject it",
+                            reject);
         };
     }
 

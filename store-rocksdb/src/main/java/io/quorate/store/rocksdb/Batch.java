@@ -24,6 +24,11 @@ final class Batch {
     /** About what a commit allocates for a row, besides a copy of its key and value. */
     private static final int ROW_OVERHEAD_BYTES = 128;
 
+    /** About what this holds for a row of the last command, besides its key and value. */
+    private static final int HELD_ROW_BYTES = 200;
+
+    private final long heapBytes;
+
     /** An empty value deletes its key. */
     private final NavigableMap<Bytes, Optional<Bytes>> changes = new TreeMap<>();
 
@@ -36,6 +41,10 @@ final class Batch {
     /** Memory that {@link #take} frees for the commit. */
     private final List<byte[]> reserved = new ArrayList<>();
 
+    Batch(long heapBytes) {
+        this.heapBytes = heapBytes;
+    }
+
     NavigableMap<Bytes, Optional<Bytes>> changes() {
         return Collections.unmodifiableNavigableMap(changes);
     }
@@ -44,6 +53,10 @@ final class Batch {
         Optional<Optional<Bytes>> before = Optional.ofNullable(changes.put(key, value));
         boolean isAgain = replaced.putIfAbsent(key, before) != null;
         commandBytes += sizeOf(value) + (isAgain ? -sizeOf(before.orElseThrow()) : key.size());
+        // The commit would need as much again, and a full heap would hit the other threads too.
+        if (commandBytes + (long) replaced.size() * HELD_ROW_BYTES > heapBytes / 2) {
+            throw new OutOfMemoryError("the command's changes take more than half of the heap");
+        }
     }
 
     private static long sizeOf(Optional<Bytes> value) {
@@ -67,9 +80,29 @@ final class Batch {
         }
         long needed = commandBytes + (long) replaced.size() * ROW_OVERHEAD_BYTES;
         if (needed >= LARGE_BYTES) {
+            needed -= overwrittenBytes();
+        }
+        if (needed >= LARGE_BYTES) {
             reserved.add(new byte[(int) Math.min(needed, COMMAND_BYTES_MAX)]);
         }
         forgetCommand();
+    }
+
+    /**
+     * What the commit no longer needs for the earlier changes that the last command has replaced.
+     */
+    private long overwrittenBytes() {
+        return replaced.entrySet().stream()
+                .mapToLong(
+                        row ->
+                                row.getValue()
+                                        .map(
+                                                value ->
+                                                        row.getKey().size()
+                                                                + sizeOf(value)
+                                                                + ROW_OVERHEAD_BYTES)
+                                        .orElse(0L))
+                .sum();
     }
 
     private void forgetCommand() {

@@ -54,7 +54,7 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
     /** Keeps a commit away while a view opens, which could otherwise exceed its position. */
     private final StampedLock commits = new StampedLock();
 
-    private final Batch batch = new Batch();
+    private final Batch batch = new Batch(Runtime.getRuntime().maxMemory());
     private @Nullable Transaction command;
 
     /** Why the last commit is unknown until the store is opened again; null while it is known. */

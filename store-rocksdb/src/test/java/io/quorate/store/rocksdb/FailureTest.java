@@ -21,6 +21,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -163,9 +164,25 @@ class FailureTest {
     }
 
     @Test
+    void aCommandFailsBeforeItsChangesFillTheHeap() {
+        Batch batch = new Batch(1 << 20);
+
+        assertThatThrownBy(
+                        () ->
+                                IntStream.range(0, 10_000)
+                                        .forEach(
+                                                i ->
+                                                        batch.set(
+                                                                Bytes.utf8("key" + i),
+                                                                Optional.of(KEY))))
+                .isInstanceOf(OutOfMemoryError.class);
+        assertThat(batch.changes()).hasSizeBetween(1_000, 3_000);
+    }
+
+    @Test
     void aCommandIsRejectedIfWhatItLeavesIsTooLargeForACommit() {
         Optional<Bytes> value = Optional.of(Bytes.wrap(new byte[1 << 20]));
-        Batch batch = new Batch();
+        Batch batch = new Batch(Long.MAX_VALUE);
         int count = Batch.COMMAND_BYTES_MAX >> 20;
         for (int i = 0; i < count; i++) {
             batch.set(Bytes.utf8("key" + i), value);
