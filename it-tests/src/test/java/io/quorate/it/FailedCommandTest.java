@@ -282,6 +282,30 @@ class FailedCommandTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"paxos, MEMORY", "raft, SQLITE"})
+    void theOperatorCanRejectACommandThatFillsEveryDisk(String engine, Brittle kind)
+            throws IOException {
+        try (BrittleGroup group = new BrittleGroup(folder, engine, kind)) {
+            group.begin(
+                    step -> {
+                        if (step.equals("endless")) {
+                            throw new UncheckedIOException(
+                                    new IOException("No space left on device"));
+                        }
+                    });
+            CompletableFuture<String> result = group.submit(1, "endless");
+            await("the wait", () -> group.failedAt(2).pending().isPresent());
+            long position = group.failedAt(2).pending().orElseThrow().position();
+
+            join(group.replica(2).admin().rejectCommand(position));
+
+            assertThat(rejectionOf(result)).hasMessageContaining("No space");
+            join(group.submit(3, "b"));
+            group.assertAllHave("a", "b");
+        }
+    }
+
     /** The space returns at node 1's second attempt, just after the others have failed again. */
     @ParameterizedTest
     @CsvSource({"raft, MEMORY", "paxos, SQLITE"})

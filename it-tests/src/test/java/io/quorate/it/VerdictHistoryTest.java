@@ -91,7 +91,7 @@ class VerdictHistoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"raft, MEMORY, 0", "paxos, SQLITE, 0", "paxos, MEMORY, 300"})
+    @CsvSource({"raft, MEMORY, 0", "paxos, SQLITE, 0", "paxos, MEMORY, 300", "raft, SQLITE, 140"})
     void aNewMemberSkipsItAndTellsTheNextOne(String engine, Brittle kind, int further)
             throws IOException {
         group = new BrittleGroup(folder, engine, kind);
@@ -99,6 +99,11 @@ class VerdictHistoryTest {
         rejectOne(further == 0 ? withoutSnapshots(FAULTY) : FAULTY);
         while (group.failedAt(1).rejected() <= further) {
             await("a rejection", () -> !FailedCommandTest.isRefused(group.submit(1, "bad")));
+        }
+
+        if (further > 0) {
+            // That brings back the log whose verdicts are forgotten.
+            group.restart(FAULTY, 1);
         }
 
         for (int id = 2; id <= 3; id++) {

@@ -51,12 +51,12 @@ final class GuardedConnection implements AutoCloseable {
             Set.of("out of memory", "the database has been closed", "database connection closed");
 
     /**
-     * The driver turns what a function has thrown into its text, with the code of wrong SQL. A text
-     * that only looks like an {@link Error} does no harm, since every replica then fails alike.
+     * The driver turns what a function has thrown into its text, with the code of wrong SQL. An
+     * {@link Error} of the JVM may be this machine's.
      */
     private static final Pattern ERROR_OF_FUNCTION =
             Pattern.compile(
-                    "\\[SQLITE_ERROR\\][^(]*\\((\\w+\\.[\\w.$]*Error[:)]|unknown error\\))");
+                    "\\[SQLITE_ERROR\\][^(]*\\((java\\.lang\\.\\w*Error[:)]|unknown error\\))");
 
     private static final Set<String> TAKING_SQL =
             Set.of(

@@ -91,7 +91,11 @@ final class Clients {
     }
 
     private Step newStep(boolean isTimer) {
-        Stage stage = Stage.values()[random.below(isTimer ? 3 : Stage.values().length)];
+        List<Stage> stages =
+                isTimer
+                        ? List.of(Stage.START, Stage.HALFWAY, Stage.STORE)
+                        : List.of(Stage.values());
+        Stage stage = stages.get(random.below(stages.size()));
         boolean lacksStore = stage == Stage.STORE && world.kind != FailureWorld.Kind.ON_DISK;
         Step step = history.newStep(isTimer, lacksStore ? Stage.HALFWAY : stage);
         if (random.chance(failingShare)) {

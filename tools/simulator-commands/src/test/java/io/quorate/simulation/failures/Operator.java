@@ -67,6 +67,9 @@ final class Operator {
     private long waitPosition;
     private long waitNanos;
 
+    /** After a flood, hundreds of steps may be in doubt, so the operator gets quicker. */
+    private boolean hasOverruled;
+
     Operator(FailureWorld world, Trouble trouble) {
         this.world = world;
         this.fleet = world.fleet;
@@ -287,7 +290,7 @@ final class Operator {
                         .isPresent()) {
             world.note("replica stopped and mended");
             mend(node, failed.get());
-        } else if (error.message().contains(SimStore.FULL)
+        } else if (error.message().contains(SimStore.FULL + "; a peer has gone on")
                 || (fleet.has(Fault.DISK_ERROR) && isOfDisk(error))) {
             node.kill();
             return;
@@ -342,7 +345,7 @@ final class Operator {
             waitPosition = pending.position();
             waitNanos = fleet.now();
         }
-        if (fleet.now() - waitNanos >= SECOND) {
+        if (fleet.now() - waitNanos >= (hasOverruled ? SECOND / 5 : SECOND)) {
             waitNanos = fleet.now();
             history.stepIn(pending.message()).ifPresent(step -> endWait(process, step));
         }
@@ -412,6 +415,7 @@ final class Operator {
 
     private void onOverruled(Step step, boolean isMemberDown) {
         history.onRejected(step);
+        hasOverruled = true;
         world.note(isMemberDown ? "rejectCommand without a member" : "rejectCommand in doubt");
         if (down != null && world.members.contains(down) && random.chance(0.5)) {
             world.note("member that was left out returns");
