@@ -121,7 +121,8 @@ class VerdictHistoryTest {
     void aReplacedMemberSkipsItAndTakesPartInTheNextVerdict(String engine, Brittle kind)
             throws IOException {
         group = new BrittleGroup(folder, engine, kind);
-        rejectOne();
+        // A replacement begins with a snapshot.
+        rejectOne(FAULTY);
         NodeId lost = NodeId.of(3);
 
         group.lose(3);
