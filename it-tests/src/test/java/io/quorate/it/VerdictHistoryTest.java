@@ -91,7 +91,7 @@ class VerdictHistoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"raft, MEMORY, 0", "paxos, SQLITE, 0", "paxos, MEMORY, 300", "raft, SQLITE, 140"})
+    @CsvSource({"raft, MEMORY, 0", "paxos, SQLITE, 0", "paxos, MEMORY, 300", "raft, MEMORY, 140"})
     void aNewMemberSkipsItAndTellsTheNextOne(String engine, Brittle kind, int further)
             throws IOException {
         group = new BrittleGroup(folder, engine, kind);
