@@ -266,7 +266,7 @@ final class Learner {
      */
     long settled() {
         for (Slot slot : acceptor.slots().between(decided + 1, chosen)) {
-            if (slot.value != null && slot.value.kind() == Value.Kind.CONFIGURATION) {
+            if (changesMembers(slot)) {
                 return slot.number - 1;
             }
         }

@@ -70,9 +70,9 @@ class PaxosRecoveryTest {
     void aChosenConfigurationIsReportedUntilItIsInEffect() {
         Value members = Configuration.of(301, 0, Bench.voters(1, 4), "majority").value();
         Bench bench = decide(Bench.of(3), 1, 300);
-        bench.receive(N2, new Accept(B2, 301, 0, 301, List.of(new Item(301, B2, 0, members))))
-                .sync();
-        assertThat(bench.core.learner().decided()).isLessThan(300);
+        // A configuration takes effect only once it is durable.
+        bench.receive(N2, new Accept(B2, 301, 0, 301, List.of(new Item(301, B2, 0, members))));
+        assertThat(bench.core.learner().decided()).isLessThan(301);
 
         Promise promise =
                 bench.receive(N3, new Prepare(Ballot.of(2, N3), 1))
@@ -82,6 +82,9 @@ class PaxosRecoveryTest {
 
         assertThat(promise.decided()).isEqualTo(300);
         assertThat(promise.reports()).extracting(Report::slot).containsExactly(301L);
+        assertThat(bench.core.learner().decided())
+                .as("handed on, though nothing was applied")
+                .isEqualTo(301);
     }
 
     @Test
