@@ -42,17 +42,23 @@ class LongOperationsTest {
         /** A save writes a byte every 50 ms, and then waits for {@link #mayEnd}. */
         volatile int bytes;
 
+        private boolean empty = true;
+
         Slow() {
             super(Codec.STRING, Codec.STRING);
         }
 
         @Override
         protected String execute(String command) {
+            empty = false;
             return command;
         }
 
         @Override
         public View captureState() {
+            if (empty) {
+                return out -> {};
+            }
             saves.incrementAndGet();
             return out -> {
                 for (int left = bytes; left > 0; left--) {
