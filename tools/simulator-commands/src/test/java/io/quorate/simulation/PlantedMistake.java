@@ -19,7 +19,9 @@ record PlantedMistake(String name, String file, String right, String wrong, bool
         return new PlantedMistake[] {
             in("GenerationMachine", "commands count behind the end of their generation")
                     .was("} else { results.add(Seal.VOID); }")
-                    .is("} else { results.addAll(applyToState(List.of(decision))); }"),
+                    .is(
+                            "} else { results.addAll(applyToState(List.of(decision),"
+                                    + " toState).results()); }"),
             in("GenerationMachine", "a state that is closed moves on")
                     .was("if (isOpen()) { state.skipTo(position); }")
                     .is("state.skipTo(position);"),
