@@ -66,10 +66,17 @@ public final class ClusterChoice implements Supplier<String> {
     /**
      * What a node that knows no {@link ClusterCheck} tells when it serves a probe.
      *
-     * @param key begins with its {@link ClusterIdentity#key}; empty if the reply has none
+     * @param key begins with its {@link ClusterIdentity#key}, or ends before the history, which the
+     *     status of a namespace lacks; empty if the reply has neither
      * @param leader the endpoint of its leader; empty if the reply has none
      */
-    public record Unchecked(String key, String leader) {}
+    public record Unchecked(String key, String leader) {
+
+        boolean tells(ClusterIdentity cluster) {
+            return !cluster.history().isEmpty()
+                    && (key.startsWith(cluster.key()) || key.equals(cluster.name() + "/"));
+        }
+    }
 
     private static final long PROBE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1_500);
 

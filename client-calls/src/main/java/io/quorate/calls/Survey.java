@@ -19,7 +19,7 @@ final class Survey {
      * The answers by their endpoints. Those that are down, or refuse the credentials, are left out.
      *
      * <p>During an upgrade, a cluster has nodes of both kinds. So an unchecked node votes for the
-     * cluster whose history it tells, or that its leader belongs to. All other unchecked nodes
+     * one cluster that fits what it tells, or for that of its leader. All other unchecked nodes
      * count as one cluster, which cannot be chosen.
      */
     record Votes(Map<String, ClusterIdentity> identified, Map<String, Unchecked> unchecked) {
@@ -29,13 +29,10 @@ final class Survey {
             if (node == null) {
                 return Optional.ofNullable(identified.get(endpoint));
             }
-            return identified.values().stream()
-                    .filter(
-                            found ->
-                                    !found.history().isEmpty()
-                                            && node.key().startsWith(found.key()))
-                    .findFirst()
-                    .or(() -> Optional.ofNullable(identified.get(node.leader())));
+            List<ClusterIdentity> told = identified.values().stream().filter(node::tells).toList();
+            return told.stream().map(ClusterIdentity::key).distinct().count() == 1
+                    ? Optional.of(told.get(0))
+                    : Optional.ofNullable(identified.get(node.leader()));
         }
 
         private Stream<String> endpoints() {

@@ -244,7 +244,7 @@ class ClusterChoiceTest implements ClusterChoice.Protocol {
     }
 
     @ParameterizedTest
-    @CsvSource({"shop/own, ''", "'', a"})
+    @CsvSource({"shop/own, ''", "shop/, ''", "'', a"})
     void olderNodesVoteForTheirUpgradedMember(String key, String leader) {
         found("shop", "own", "a");
         older.put("b", new ClusterChoice.Unchecked(key, leader));
@@ -252,6 +252,16 @@ class ClusterChoiceTest implements ClusterChoice.Protocol {
 
         assertThat(call("a")).isEqualTo("served");
         assertThat(choice.get()).isEqualTo("shop/own");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"staging", "shop"})
+    void theNameOfAnOlderNodeDecidesNothingUnlessItFitsOneCluster(String name) {
+        found(name, "one", "a");
+        found(name, "other", "b");
+        older.put("c", new ClusterChoice.Unchecked("shop/", ""));
+
+        assertThat(call("a")).contains("different clusters");
     }
 
     @Test
