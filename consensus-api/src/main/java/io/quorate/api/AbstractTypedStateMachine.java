@@ -66,7 +66,7 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
 
     /**
      * Decodes the argument of a declared query, and returns what runs it within a read. That throws
-     * nothing. Internal.
+     * only if the store is damaged, so that the caller asks another replica. Internal.
      *
      * @hidden
      */

@@ -19,6 +19,10 @@ final class DeclaredQueries {
                 try {
                     return EncodedResult.of(handler.apply(argument), query.results());
                 } catch (Throwable e) {
+                    if (e instanceof ConsensusException stop
+                            && stop.error() instanceof ConsensusError.StorageFailed) {
+                        throw stop;
+                    }
                     return EncodedResult.thrown(FutureFailure.of(e));
                 }
             };

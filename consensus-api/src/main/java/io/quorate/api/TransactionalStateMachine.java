@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +68,8 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
     private final CommandUndo undo = new RollBack();
 
     private volatile @Nullable Running<T> running;
+
+    private volatile Consumer<ConsensusError> onDamage = error -> {};
 
     /** The transaction that all queries of a thread share, within {@link #queryOneState}. */
     // A thread may query several state machines at once.
@@ -142,7 +145,7 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
             T open = here == null ? reading.get() : here.transaction;
             return open == null ? store.query(query) : query.run(open);
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw queryFailed(e);
         } catch (Exception e) {
             if (here != null) {
                 throw TransactionalStateMachine.<RuntimeException>undeclared(e);
@@ -168,10 +171,31 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
                                 }
                             });
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw queryFailed(e);
         } catch (Exception e) {
             throw ApplicationCode.unchecked(e);
         }
+    }
+
+    private RuntimeException queryFailed(IOException thrown) {
+        if (!(thrown instanceof TransactionalStore.Damaged)) {
+            return new UncheckedIOException(thrown);
+        }
+        ConsensusError error =
+                new ConsensusError.StorageFailed(
+                        thrown.getMessage()
+                                + ". Check the disk, move the database away, and start the replica again, which rebuilds it");
+        onDamage.accept(error);
+        return new ConsensusException(error, thrown);
+    }
+
+    /**
+     * Sets what stops the replica if a query finds damage. Internal.
+     *
+     * @hidden
+     */
+    public final void whenStoreIsDamaged(Consumer<ConsensusError> stop) {
+        onDamage = stop;
     }
 
     /** The command may throw any exception, and its caller must learn the original one. */
@@ -223,6 +247,44 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
         }
     }
 
+    /**
+     * As {@link TransactionalStore#upgrades}. Internal.
+     *
+     * @hidden
+     */
+    public final TransactionalStore.Upgrades storeUpgrades() {
+        return store.upgrades();
+    }
+
+    /**
+     * Applies an upgrade of the store, and returns why it is rejected, if it is. Internal.
+     *
+     * @hidden
+     */
+    public final Optional<String> applyStoreUpgrade(Bytes upgrade) {
+        TransactionalStore.Query<T, Boolean> step =
+                transaction -> {
+                    store.upgrade(upgrade);
+                    return true;
+                };
+        try {
+            transact(null, step, step);
+            return Optional.empty();
+        } catch (Rejected e) {
+            ThrownExceptions.log("an upgrade of the store", e.reason);
+            return Optional.of(String.valueOf(e.reason.getMessage()));
+        }
+    }
+
+    /**
+     * As {@link TransactionalStore#isBatchFull}. Internal.
+     *
+     * @hidden
+     */
+    public final boolean isStoreBatchFull() {
+        return store.isBatchFull();
+    }
+
     /** A step has thrown, and is undone. */
     private static final class Rejected extends Exception {
 
@@ -249,7 +311,7 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
     }
 
     /**
-     * @param decision null for a timer
+     * @param decision null for a timer or an upgrade
      */
     private <V extends @Nullable Object> V transact(
             @Nullable Decision decision,

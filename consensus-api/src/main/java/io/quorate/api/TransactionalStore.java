@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * says "No space left", "quota exceeded" or "Too many open files", the replica calls {@link
  * #rollBack} and tries again. Any other one stops the replica.
  *
- * <p>Any thread may call {@link #position} and {@link #query}; the other methods are called by one
- * thread at a time.
+ * <p>Any thread may call {@link #position}, {@link #upgrades} and {@link #query}; the other methods
+ * are called by one thread at a time.
  *
  * @param <T> what the application reads and writes through, such as a JDBC connection
  */
@@ -55,6 +56,43 @@ public interface TransactionalStore<T> extends AutoCloseable {
         public UncertainFailure(Throwable cause) {
             super(cause);
         }
+    }
+
+    /**
+     * A query has found that this machine's database is damaged or cannot be read, whatever the
+     * query has done with the exception. The replica stops, so that callers ask another one.
+     */
+    final class Damaged extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        /** The message should name the database's file or folder. */
+        public Damaged(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
+
+    /**
+     * Changes of the database that come with the application's code, such as migrations of its
+     * schema. The leader puts them into the log once all members have the same ones.
+     *
+     * @param id stands for all that this code has, whether applied or not; 0 for none
+     * @param pending those that the committed state lacks, in their order, for {@link #upgrade}
+     */
+    record Upgrades(long id, List<Bytes> pending) {
+
+        public static final Upgrades NONE = new Upgrades(0, List.of());
+
+        public Upgrades {
+            pending = List.copyOf(pending);
+        }
+    }
+
+    /** A {@link #canonicalForm} with which a difference between replicas names its tables. */
+    interface Tables extends StateSnapshot {
+
+        /** After {@link #writeTo}: for each table's name, a text that is equal for equal rows. */
+        Map<String, String> checksums();
     }
 
     /** The position of the last commit or restore; 0 in a database that was never replicated. */
@@ -92,6 +130,30 @@ public interface TransactionalStore<T> extends AutoCloseable {
     boolean undoCommand() throws IOException;
 
     /**
+     * Whether the batch should be committed before a further command, as when it takes much memory.
+     * By default, only the number and the size of its commands limit a batch.
+     */
+    default boolean isBatchFull() {
+        return false;
+    }
+
+    /** By default, a store has none. This is called for each command, so it must be quick. */
+    default Upgrades upgrades() {
+        return Upgrades.NONE;
+    }
+
+    /**
+     * Applies one of the {@link #upgrades} of some member, by the rules of a command. That command
+     * has begun, and is the only one of its batch. An upgrade that has been applied before must
+     * change nothing.
+     *
+     * @throws Exception rejects the upgrade; the replica reports its message as a concern
+     */
+    default void upgrade(Bytes upgrade) throws Exception {
+        throw new IOException(getClass().getName() + " does not implement upgrade");
+    }
+
+    /**
      * Discards the whole batch after any failure, also within a command or a commit, and returns to
      * the last commit. The failure may be an {@link Error} that has cut any call short, and {@link
      * #undoCommand} need not have been called. Afterwards, commands must behave as in a store that
@@ -117,6 +179,8 @@ public interface TransactionalStore<T> extends AutoCloseable {
     /**
      * Runs a query that sees one committed state, the newest at its start, and cannot change it.
      * Commands go on meanwhile.
+     *
+     * @throws Damaged if the database has failed during the query
      */
     <V extends @Nullable Object> V query(Query<T, V> query) throws Exception;
 

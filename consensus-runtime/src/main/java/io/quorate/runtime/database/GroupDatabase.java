@@ -108,6 +108,9 @@ public final class GroupDatabase {
      * @param stop stops the replica
      */
     public void prepare(ReplicaSessions sessions, Consumer<ConsensusError> stop) {
+        if (context.stateMachine() instanceof TransactionalStateMachine<?, ?, ?> stored) {
+            stored.whenStoreIsDamaged(stop);
+        }
         boolean isCompared = isAtStart && context.stateMachine() instanceof CanonicalState;
         FounderCheck check =
                 new FounderCheck(

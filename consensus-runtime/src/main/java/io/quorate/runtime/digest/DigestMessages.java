@@ -27,6 +27,11 @@ final class DigestMessages {
     /** The topic of an empty request for what a member that is {@link Stage#WORKING} does. */
     static final String PROGRESS = "digest.progress";
 
+    /**
+     * The topic of a digest, which gets the checksums of that state's tables, if they are known.
+     */
+    static final String TABLES = "digest.tables";
+
     private DigestMessages() {}
 
     static Bytes encode(OperationProgress progress) {

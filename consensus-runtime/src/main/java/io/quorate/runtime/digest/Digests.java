@@ -15,6 +15,7 @@ import io.quorate.api.StateComparison;
 import io.quorate.api.StateComparison.Result;
 import io.quorate.api.StateComparison.Verdict;
 import io.quorate.api.StateMachine;
+import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.VersionedStateMachine;
 import io.quorate.api.support.SpoolFolder;
 import io.quorate.runtime.digest.DigestMessages.Answer;
@@ -131,7 +132,9 @@ public final class Digests implements AutoCloseable {
                         context.seed() + ((long) self.value() << Integer.SIZE));
         this.findings =
                 new Findings(
-                        "node " + self + (isHosted ? ", group " + context.group() : ""), !isHosted);
+                        "node " + self + (isHosted ? ", group " + context.group() : ""),
+                        !isHosted,
+                        context.stateMachine() instanceof CanonicalState);
         this.schedule =
                 new DigestSchedule(
                         new Comparisons(),
@@ -168,6 +171,7 @@ public final class Digests implements AutoCloseable {
                 DigestMessages.PROGRESS,
                 (from, request) ->
                         CompletableFuture.completedStage(DigestMessages.encode(ownWork())));
+        new DifferingTables(group.calls).serve(reader::checksums);
         schedule.start();
     }
 
@@ -265,10 +269,19 @@ public final class Digests implements AutoCloseable {
 
     /** Judges a round, and completes once the members that have answered know the result. */
     private CompletionStage<StateComparison> report(Round.Outcome outcome) {
-        Set<NodeId> answering = outcome.answers().keySet();
         StateComparison comparison =
-                findings.withStopped(verdicts(outcome).comparison(), answering);
+                findings.withStopped(verdicts(outcome).comparison(), outcome.answers().keySet());
         rounds.onCompared(comparison.position());
+        return group.context.stateMachine() instanceof TransactionalStateMachine
+                ? new DifferingTables(group.calls)
+                        .addTo(comparison)
+                        .thenCompose(named -> report(outcome, named))
+                : report(outcome, comparison);
+    }
+
+    private CompletionStage<StateComparison> report(
+            Round.Outcome outcome, StateComparison comparison) {
+        Set<NodeId> answering = outcome.answers().keySet();
         Bytes report = new Report(outcome.request().round(), comparison).encode();
         return CompletableFuture.allOf(
                         answering.stream()

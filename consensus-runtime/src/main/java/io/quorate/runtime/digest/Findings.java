@@ -26,18 +26,24 @@ final class Findings {
 
     private static final String DIVERGED = "diverged";
     private static final String STATES_DIFFER = "states-differ";
-    private static final String HARMLESS =
+    private static final String MAYBE_HARMLESS =
             "if equal states can have different snapshots, implement CanonicalState; otherwise ";
 
     private final String group;
     private final boolean isReplaceable;
+
+    /** What the remedy for an unproven difference begins with. */
+    private final String preface;
+
     private final Map<NodeId, Result> differing = new TreeMap<>();
 
     /**
      * @param group names the group in the log
      * @param isReplaceable whether a member can be replaced under its ID
+     * @param isCanonical whether the state has a canonical form
      */
-    Findings(String group, boolean isReplaceable) {
+    Findings(String group, boolean isReplaceable, boolean isCanonical) {
+        this.preface = isCanonical ? "" : MAYBE_HARMLESS;
         this.group = group;
         this.isReplaceable = isReplaceable;
     }
@@ -109,15 +115,15 @@ final class Findings {
         return new Concern(
                 STATES_DIFFER,
                 "node " + result.node() + " may have diverged: " + result.detail(),
-                HARMLESS + "fix the cause, and " + replacement(),
+                preface + "fix the cause, and " + replacement(),
                 command(result));
     }
 
-    private static Concern split(Result first) {
+    private Concern split(Result first) {
         return new Concern(
                 STATES_DIFFER,
                 first.detail() + ", and no majority of the voters agrees",
-                HARMLESS + "fix the cause, decide which replica is right, and replace the others",
+                preface + "fix the cause, decide which replica is right, and replace the others",
                 "quorate cluster digest");
     }
 

@@ -8,6 +8,7 @@ import io.quorate.api.Progress;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TransactionalStateMachine;
+import io.quorate.api.TransactionalStore;
 import io.quorate.api.support.FutureFailure;
 import io.quorate.api.support.SpoolFolder;
 import io.quorate.runtime.host.Lanes;
@@ -66,6 +67,7 @@ final class StateReader {
     private final AtomicInteger endedUses = new AtomicInteger();
     private volatile @Nullable Hashing hashing;
     private volatile DigestCost cost;
+    private volatile DifferingTables.Checksums checksums = DifferingTables.Checksums.NONE;
     private volatile boolean hasFiles;
     private volatile boolean isClosed;
 
@@ -76,6 +78,11 @@ final class StateReader {
         this.spools = spools;
         this.cost =
                 new DigestCost(lanes.nanoTime(), 0, machine.lastApplied() > 0 ? DURABLE_BYTES : 0);
+    }
+
+    /** Those of the last state that has had tables. */
+    DifferingTables.Checksums checksums() {
+        return checksums;
     }
 
     DigestCost cost() {
@@ -269,7 +276,11 @@ final class StateReader {
         }
 
         private Fingerprint hashSnapshot() throws IOException {
-            return progress.during(HASHES, () -> hash.of(snapshot::writeTo));
+            Fingerprint state = progress.during(HASHES, () -> hash.of(snapshot::writeTo));
+            if (snapshot instanceof TransactionalStore.Tables tables) {
+                checksums = new DifferingTables.Checksums(state.digest(), tables.checksums());
+            }
+            return state;
         }
 
         void endAndUnlock() {

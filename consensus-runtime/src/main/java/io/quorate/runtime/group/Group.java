@@ -181,6 +181,7 @@ public final class Group implements AutoCloseable {
         SnapshotConcern snapshots = new SnapshotConcern();
         engine.addListener(snapshots);
         addConcerns(snapshots::concerns);
+        sessions.ifPresent(created -> addConcerns(created::concerns));
         digests.ifPresent(created -> addConcerns(created::concerns));
         verdicts.ifPresent(created -> addConcerns(created::concerns));
         scheduled.ifPresent(backup -> addConcerns(backup::concerns));

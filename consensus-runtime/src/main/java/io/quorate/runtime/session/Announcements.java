@@ -30,6 +30,7 @@ final class Announcements {
      * @param clientAddress that of its client port, or an empty text; absent if its build does not
      *     know remote callers
      * @param decodes whether it answers {@link CodecCalls}
+     * @param upgrades see {@link io.quorate.api.TransactionalStore.Upgrades#id}
      */
     private record Heard(
             int version,
@@ -38,6 +39,7 @@ final class Announcements {
             long membershipVersion,
             Optional<String> clientAddress,
             boolean decodes,
+            long upgrades,
             long atNanos) {}
 
     private final NodeId self;
@@ -51,6 +53,7 @@ final class Announcements {
     private volatile boolean hasHeardAll;
     private volatile boolean hasOtherDecoder;
     private volatile boolean servesDecoding;
+    private volatile long ownUpgrades;
 
     private volatile boolean mayOrder;
     private volatile boolean haveCallersBegun;
@@ -73,6 +76,9 @@ final class Announcements {
         out.writeShort(address.length);
         out.write(address);
         out.writeBoolean(servesDecoding);
+        if (ownUpgrades != 0) {
+            out.writeLong(ownUpgrades);
+        }
     }
 
     synchronized void read(NodeId peer, ByteBuffer in) {
@@ -87,8 +93,18 @@ final class Announcements {
         long itsMembers = knowsOrder ? in.getLong() : 0;
         Optional<String> address = readCallers(in);
         boolean decodes = address.isPresent() && in.hasRemaining() && in.get() != 0;
+        long upgrades = address.isPresent() && in.remaining() >= Long.BYTES ? in.getLong() : 0;
         heard.put(
-                peer, new Heard(version, keyBytes, knowsOrder, itsMembers, address, decodes, now));
+                peer,
+                new Heard(
+                        version,
+                        keyBytes,
+                        knowsOrder,
+                        itsMembers,
+                        address,
+                        decodes,
+                        upgrades,
+                        now));
         update();
     }
 
@@ -224,6 +240,17 @@ final class Announcements {
     /** Whether a member that {@link #decodes} has another version than this replica. */
     boolean hasOtherDecoder() {
         return hasOtherDecoder;
+    }
+
+    void setUpgrades(long id) {
+        ownUpgrades = id;
+    }
+
+    /** Whether a node's store has the same upgrades; empty if it was not heard within this time. */
+    Optional<Boolean> hasSameUpgrades(NodeId node, long withinNanos) {
+        return node.equals(self)
+                ? Optional.of(true)
+                : heardWithin(node, withinNanos).map(last -> last.upgrades == ownUpgrades);
     }
 
     int ownVersion() {

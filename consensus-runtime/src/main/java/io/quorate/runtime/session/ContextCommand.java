@@ -16,6 +16,7 @@ sealed interface ContextCommand {
     byte FIRE = 5;
     byte STAMPED = 6;
     byte REQUIRING = 7;
+    byte UPGRADE = 13;
 
     int HEADER_BYTES = Long.BYTES + 1;
 
@@ -34,6 +35,12 @@ sealed interface ContextCommand {
 
         private ByteBuffer writeTo(ByteBuffer out) {
             return out.putLong(timeMillis).putLong(latestMillis);
+        }
+
+        private Bytes before(byte kind, Bytes rest) {
+            byte[] bytes = new byte[HEADER_BYTES + BYTES + rest.size()];
+            rest.copyTo(writeTo(SessionCommand.header(kind, bytes)));
+            return Bytes.wrap(bytes);
         }
 
         private static Stamp of(Bytes body) {
@@ -71,9 +78,7 @@ sealed interface ContextCommand {
     record Stamped(Stamp stamp, Bytes command) implements ContextCommand {
         @Override
         public Bytes encode() {
-            byte[] bytes = new byte[HEADER_BYTES + Stamp.BYTES + command.size()];
-            command.copyTo(stamp.writeTo(SessionCommand.header(STAMPED, bytes)));
-            return Bytes.wrap(bytes);
+            return stamp.before(STAMPED, command);
         }
     }
 
@@ -93,10 +98,23 @@ sealed interface ContextCommand {
         }
     }
 
+    /** Applies one of the {@link io.quorate.api.TransactionalStore.Upgrades}. */
+    record Upgrade(Stamp stamp, Bytes content) implements ContextCommand {
+
+        static boolean isOne(Bytes command) {
+            return SessionCommand.isMarked(command) && SessionCommand.kindOf(command) == UPGRADE;
+        }
+
+        @Override
+        public Bytes encode() {
+            return stamp.before(UPGRADE, content);
+        }
+    }
+
     /** Whether a command that begins with {@link SessionCommand#MARK} is one of these. */
     static boolean isOne(Bytes marked) {
         byte kind = SessionCommand.kindOf(marked);
-        return kind >= ANNOUNCE && kind <= REQUIRING;
+        return (kind >= ANNOUNCE && kind <= REQUIRING) || kind == UPGRADE;
     }
 
     /**
@@ -115,6 +133,7 @@ sealed interface ContextCommand {
                             Fields.read(after(body, Long.BYTES), VersionTable::readVersions));
             case FIRE -> new Fire(Stamp.of(body), body.asByteBuffer().getInt(Stamp.BYTES));
             case STAMPED -> new Stamped(Stamp.of(body), after(body, Stamp.BYTES));
+            case UPGRADE -> new Upgrade(Stamp.of(body), after(body, Stamp.BYTES));
             default -> new Requiring(body.asByteBuffer().getInt(), after(body, Integer.BYTES));
         };
     }
@@ -123,7 +142,7 @@ sealed interface ContextCommand {
         return switch (kind) {
             case ANNOUNCE -> Long.BYTES;
             case FIRE -> Stamp.BYTES + Integer.BYTES;
-            case STAMPED -> Stamp.BYTES;
+            case STAMPED, UPGRADE -> Stamp.BYTES;
             default -> Integer.BYTES;
         };
     }

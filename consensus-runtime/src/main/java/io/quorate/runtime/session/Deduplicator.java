@@ -197,6 +197,10 @@ final class Deduplicator {
         if (command instanceof ContextCommand.Stamped stamped) {
             return at(stamped.stamp(), () -> applyWithin(decision, stamped.command(), state));
         }
+        if (command instanceof ContextCommand.Upgrade upgrade) {
+            return at(
+                    upgrade.stamp(), () -> context.upgrade(upgrade.content(), decision.position()));
+        }
         ContextCommand.Fire fire = (ContextCommand.Fire) command;
         return at(
                 fire.stamp(),

@@ -7,6 +7,7 @@ import io.quorate.api.Decision;
 import io.quorate.api.DurableStateMachine;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.support.CommandBoundary;
 import io.quorate.api.support.FutureFailure;
 import java.io.IOException;
@@ -94,9 +95,23 @@ final class DurableSessions implements StateMachine {
 
     @Override
     public List<Bytes> apply(List<Decision> decisions) {
-        List<Bytes> results;
+        List<Bytes> results = new ArrayList<>(decisions.size());
+        while (results.size() < decisions.size()) {
+            results.addAll(applyBatch(decisions.subList(results.size(), decisions.size())));
+        }
+        return results;
+    }
+
+    /** Applies as many of the decisions as one commit may have, and returns their results. */
+    List<Bytes> applyBatch(List<Decision> decisions) {
+        List<Bytes> results = new ArrayList<>(decisions.size());
         try {
-            results = deduplicator.apply(decisions, own -> context.execute(own, this::execute));
+            do {
+                results.addAll(
+                        deduplicator.apply(
+                                List.of(decisions.get(results.size())),
+                                own -> context.execute(own, this::execute)));
+            } while (results.size() < decisions.size() && !endsBefore(decisions, results.size()));
             CommandBoundary.reach();
         } catch (ConsensusException e) {
             if (e.error() instanceof ConsensusError.Closed) {
@@ -106,8 +121,15 @@ final class DurableSessions implements StateMachine {
         } catch (RuntimeException | Error e) {
             throw applyFailed(decisions.get(0), e);
         }
-        commit(decisions.get(decisions.size() - 1).position());
+        commit(decisions.get(results.size() - 1).position());
         return results;
+    }
+
+    private boolean endsBefore(List<Decision> decisions, int next) {
+        return state instanceof TransactionalStateMachine<?, ?, ?> stored
+                && (stored.isStoreBatchFull()
+                        || ContextCommand.Upgrade.isOne(decisions.get(next - 1).command())
+                        || ContextCommand.Upgrade.isOne(decisions.get(next).command()));
     }
 
     private void commit(long position) {

@@ -3,6 +3,7 @@ package io.quorate.runtime.session;
 import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.ApplicationCode;
 import io.quorate.api.Bytes;
+import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -177,6 +178,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         lacksRows,
                         firstBlank::isSet,
                         deduplicator.keys().heap()::isUsed);
+        clocks.announcements().setUpgrades(deduplicator.context().upgrades().id());
         rememberOrder();
         listenToCallers();
         StateMachine withSessions =
@@ -238,6 +240,16 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
      */
     public void setShedding(boolean sheds) {
         isShedding = sheds;
+    }
+
+    /**
+     * Never blocks. Internal.
+     *
+     * @hidden
+     */
+    public List<Concern> concerns() {
+        Running parts = running;
+        return parts == null ? List.of() : parts.versioning.concerns();
     }
 
     /** Why new commands are refused at present; null if they are not. */

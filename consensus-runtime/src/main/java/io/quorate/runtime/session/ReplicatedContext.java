@@ -7,9 +7,12 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Decision;
 import io.quorate.api.GroupContext;
 import io.quorate.api.StateMachine;
+import io.quorate.api.TransactionalStateMachine;
+import io.quorate.api.TransactionalStore;
 import io.quorate.api.VersionedStateMachine;
 import io.quorate.api.support.CommandBoundary;
 import io.quorate.api.support.FutureFailure;
+import io.quorate.runtime.Invariant;
 import io.quorate.runtime.feed.Feed;
 import io.quorate.runtime.session.TimerTable.Timer;
 import java.io.IOException;
@@ -106,6 +109,12 @@ final class ReplicatedContext implements GroupContext {
     /** Whether a build without versions must refuse the stored rows. */
     boolean needsContext() {
         return versions.hasBegun() || own.oldestReader() > 0;
+    }
+
+    TransactionalStore.Upgrades upgrades() {
+        return state instanceof TransactionalStateMachine<?, ?, ?> stored
+                ? stored.storeUpgrades()
+                : TransactionalStore.Upgrades.NONE;
     }
 
     long firstDueMillis() {
@@ -249,6 +258,26 @@ final class ReplicatedContext implements GroupContext {
             }
         }
         publishFirstDue();
+    }
+
+    /**
+     * Applies an upgrade of the store, and returns why it is rejected; empty bytes if it is not.
+     * For a verdict, it is a step like a timer.
+     */
+    Bytes upgrade(Bytes content, long at) {
+        Invariant.check(
+                state instanceof TransactionalStateMachine,
+                "position %d upgrades a store, but the state machine has none",
+                at);
+        rows.beginUpgrades(timeMillis.getAsLong());
+        if (skipped.skipsTimer(at, 0)) {
+            return Bytes.utf8("the group has rejected it at position " + at + "; see the logs");
+        }
+        lastTimer = new Step(at, 0);
+        TransactionalStateMachine<?, ?, ?> stored = (TransactionalStateMachine<?, ?, ?>) state;
+        List<String> problems = new ArrayList<>();
+        enter(at, () -> stored.applyStoreUpgrade(content).ifPresent(problems::add));
+        return Bytes.utf8(String.join("", problems));
     }
 
     // ---- snapshots ----

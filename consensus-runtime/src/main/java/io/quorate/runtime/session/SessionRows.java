@@ -59,6 +59,9 @@ final class SessionRows implements SessionTable.Changes {
     /** The format of rows that release 0.5.0 must refuse, since it misapplies callers' sessions. */
     private static final byte VERSION_WITH_CALLERS = 3;
 
+    /** The format of rows that release 0.6.0 must refuse, since it ignores a store's upgrades. */
+    private static final byte VERSION_WITH_UPGRADES = 4;
+
     /**
      * Whether changed rows are tracked. False for an in-memory state machine, whose rows are
      * written only with a snapshot.
@@ -67,8 +70,8 @@ final class SessionRows implements SessionTable.Changes {
 
     private Map<Bytes, Optional<Bytes>> changed = new LinkedHashMap<>();
 
-    /** Whether the group has ever applied the opening of a remote caller's session. */
-    private boolean hasCallers;
+    /** The format that the group has changed to for good; 0 while it has not. */
+    private byte lastingFormat;
 
     SessionRows(boolean tracksChanges) {
         this.tracksChanges = tracksChanges;
@@ -156,10 +159,10 @@ final class SessionRows implements SessionTable.Changes {
     }
 
     static long decodeTime(Bytes value) {
-        if (value.get(0) < VERSION || value.get(0) > VERSION_WITH_CALLERS) {
+        if (value.get(0) < VERSION || value.get(0) > VERSION_WITH_UPGRADES) {
             throw new ConsensusError.Mismatch(
                             "format of sessions",
-                            VERSION + " to " + VERSION_WITH_CALLERS,
+                            VERSION + " to " + VERSION_WITH_UPGRADES,
                             "" + value.get(0))
                     .asException();
         }
@@ -168,24 +171,29 @@ final class SessionRows implements SessionTable.Changes {
 
     /** The value of the row {@link #TIME}, in the oldest format that the state allows. */
     Bytes timeRow(long millis, boolean needsContext) {
-        return hasCallers
-                ? encodeTime(VERSION_WITH_CALLERS, millis)
-                : encodeTime(millis, needsContext);
+        return hasCallers() ? encodeTime(lastingFormat, millis) : encodeTime(millis, needsContext);
     }
 
+    /** Whether every member has known remote callers since some command. */
     boolean hasCallers() {
-        return hasCallers;
+        return lastingFormat >= VERSION_WITH_CALLERS;
     }
 
     /** Changes to the format of a group with remote callers, for good. */
     void beginCallers(long timeMillis) {
-        hasCallers = true;
+        lastingFormat = (byte) Math.max(lastingFormat, VERSION_WITH_CALLERS);
+        putTime(timeMillis, true);
+    }
+
+    /** Changes to the format of a group whose store has an upgrade, for good. */
+    void beginUpgrades(long timeMillis) {
+        lastingFormat = VERSION_WITH_UPGRADES;
         putTime(timeMillis, true);
     }
 
     void loadFormat(Map<Bytes, Bytes> stored) {
         Bytes time = stored.get(TIME_KEY);
-        hasCallers = time != null && time.get(0) == VERSION_WITH_CALLERS;
+        lastingFormat = time != null && time.get(0) >= VERSION_WITH_CALLERS ? time.get(0) : 0;
     }
 
     /** Returns the changed rows, and forgets them. */

@@ -32,6 +32,7 @@ final class Stamper {
     private final Deduplicator deduplicator;
     private final PeerClocks clocks;
     private final VersionExchange exchange;
+    private final StoreUpgrades upgrades;
     private final Polls polls;
     private final LongSupplier nanoTime;
     private final AtomicBoolean isReading = new AtomicBoolean();
@@ -44,12 +45,14 @@ final class Stamper {
             Deduplicator deduplicator,
             PeerClocks clocks,
             VersionExchange exchange,
+            StoreUpgrades upgrades,
             Polls polls,
             LongSupplier nanoTime) {
         this.engine = engine;
         this.deduplicator = deduplicator;
         this.clocks = clocks;
         this.exchange = exchange;
+        this.upgrades = upgrades;
         this.polls = polls;
         this.nanoTime = nanoTime;
     }
@@ -91,6 +94,7 @@ final class Stamper {
         Optional<ContextCommand.Stamp> stamp = clocks.stamp(status, now);
         boolean hasTable = deduplicator.context().versions().hasBegun();
         if (hasTable && stamp.isPresent()) {
+            upgrades.proposeIfDue();
             return Optional.of(stamped(commands, stamp.get()));
         }
         checkLeads(status);

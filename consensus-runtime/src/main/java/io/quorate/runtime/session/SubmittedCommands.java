@@ -38,6 +38,9 @@ public final class SubmittedCommands {
         if (context instanceof ContextCommand.Requiring requiring) {
             return timeOf(requiring.command()).orElse(0);
         }
+        if (context instanceof ContextCommand.Upgrade upgrade) {
+            return upgrade.stamp().timeMillis();
+        }
         if (context instanceof ContextCommand.Fire fire) {
             return fire.stamp().timeMillis();
         }

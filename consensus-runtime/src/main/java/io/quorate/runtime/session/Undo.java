@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * Apply thread only. Internal.
  *
  * <p>Invariant: the layers above never see the state go back. Within {@link #during}, a batch with
- * a failure only returns fewer results: those of the decisions before the failed one.
+ * a failure only returns fewer results: those of the decisions before the failed one. So does a
+ * batch that a store commits early.
  *
  * @hidden
  */
@@ -133,7 +134,9 @@ public final class Undo implements StateMachine {
         long begun = nanoTime.getAsLong();
         typed.expect(isArmed);
         try {
-            return sessions.apply(decisions);
+            return isArmed && sessions instanceof DurableSessions durable
+                    ? durable.applyBatch(decisions)
+                    : sessions.apply(decisions);
         } catch (ProcessCrash e) {
             throw e;
         } catch (Throwable e) {

@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class VersionExchange {
 
     /** An older announcement is not recorded: its sender may have been rolled back since. */
-    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(3);
+    static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int DOUBLINGS_MAX = 6;

@@ -2,6 +2,7 @@ package io.quorate.runtime.session;
 
 import io.quorate.api.Burst;
 import io.quorate.api.Bytes;
+import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -39,6 +40,7 @@ final class Versioning implements ReplicatedContext.Listener {
     /** Null if the replica has no calls to its peers. */
     private final @Nullable CodecCheck codecs;
 
+    private final StoreUpgrades upgrades;
     private final Stamper stamper;
     private final TimerWatch timers;
     private final int commandBytesMax;
@@ -68,7 +70,10 @@ final class Versioning implements ReplicatedContext.Listener {
                                 reads,
                                 lanes,
                                 timeout);
-        this.stamper = new Stamper(engine, deduplicator, clocks, exchange, polls, lanes::nanoTime);
+        this.upgrades = new StoreUpgrades(engine, context, clocks, lanes);
+        this.stamper =
+                new Stamper(
+                        engine, deduplicator, clocks, exchange, upgrades, polls, lanes::nanoTime);
         this.timers = new TimerWatch(engine, context, clocks, lanes);
         this.commandBytesMax =
                 limits.commandBytesMax()
@@ -90,12 +95,14 @@ final class Versioning implements ReplicatedContext.Listener {
 
     private void onGroupChanged() {
         exchange.onGroupChanged();
+        upgrades.review();
         timers.onGroupChanged();
     }
 
     @Override
     public void onVersions() {
         exchange.onTableChanged();
+        upgrades.review();
     }
 
     @Override
@@ -106,7 +113,12 @@ final class Versioning implements ReplicatedContext.Listener {
     /** Called when a peer has sent its clock and its announcement. */
     void onReading(boolean isRequest) {
         exchange.onHeard(isRequest);
+        upgrades.review();
         timers.onGroupChanged();
+    }
+
+    List<Concern> concerns() {
+        return upgrades.concerns();
     }
 
     Stamper stamper() {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The state machine as the engine sees it. It marks the decisions that have a verdict, and holds
@@ -46,6 +47,8 @@ final class VerdictGate implements StateMachine, Holding, InitialData.Source {
             Undo.Failure failure = undo.failure();
             if (failure != null) {
                 permit = standing.onFailure(failure);
+            } else if (results.size() < count) {
+                return new Applied(results, CompletableFuture.completedStage(true));
             } else if (count == decisions.size()) {
                 return new Applied(results, null);
             }
