@@ -27,6 +27,12 @@ final class Batch {
     /** About what this holds for a row of the last command, besides its key and value. */
     private static final int HELD_ROW_BYTES = 200;
 
+    /** A larger commit is no faster. */
+    private static final long FULL_BYTES_MAX = 8 << 20;
+
+    /** A batch takes at most this part of the heap, besides its last command. */
+    private static final int HEAP_PARTS = 64;
+
     private final long heapBytes;
 
     /** An empty value deletes its key. */
@@ -37,6 +43,11 @@ final class Batch {
 
     /** The size of the keys and values that the last command has left. */
     private long commandBytes;
+
+    /**
+     * About what the commands before the last one have left, also if they have replaced each other.
+     */
+    private long keptBytes;
 
     /** Memory that {@link #take} frees for the commit. */
     private final List<byte[]> reserved = new ArrayList<>();
@@ -79,6 +90,7 @@ final class Batch {
                             + "; split it into several");
         }
         long needed = commandBytes + (long) replaced.size() * ROW_OVERHEAD_BYTES;
+        keptBytes += needed;
         if (needed >= LARGE_BYTES) {
             needed -= overwrittenBytes();
         }
@@ -103,6 +115,10 @@ final class Batch {
                                                                 + ROW_OVERHEAD_BYTES)
                                         .orElse(0L))
                 .sum();
+    }
+
+    boolean isFull() {
+        return keptBytes >= Math.min(FULL_BYTES_MAX, heapBytes / HEAP_PARTS);
     }
 
     private void forgetCommand() {
@@ -138,6 +154,7 @@ final class Batch {
     void clear() {
         changes.clear();
         reserved.clear();
+        keptBytes = 0;
         forgetCommand();
     }
 }

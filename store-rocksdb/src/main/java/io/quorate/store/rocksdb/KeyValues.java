@@ -3,6 +3,7 @@ package io.quorate.store.rocksdb;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.RangeQuery;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,6 +29,20 @@ public interface KeyValues {
      * @throws IllegalStateException in a query
      */
     void delete(Bytes key);
+
+    /**
+     * Removes the keys of a {@link #range}, and returns how many there were. Each counts as a
+     * change of the command, and takes about 200 bytes of the heap until the commit.
+     *
+     * @throws IllegalStateException in a query, if there are any
+     */
+    default long deleteRange(Bytes begin, Optional<Bytes> end) {
+        long count = 0;
+        for (Iterator<KvEntry> entries = range(begin, end).iterator(); entries.hasNext(); count++) {
+            delete(entries.next().key());
+        }
+        return count;
+    }
 
     /**
      * The entries of a range, the smallest key first. They are read as the stream needs them, and

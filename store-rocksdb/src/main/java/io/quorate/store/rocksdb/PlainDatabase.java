@@ -41,6 +41,7 @@ record PlainDatabase(Path folder) implements KvContents {
                 DBOptions options = new DBOptions()) {
             // The stored options name the merge operators, and the order of keys.
             OptionsUtil.loadLatestOptions(config, folder.toString(), options, families);
+            StoredOptions.of(folder).correct(options, families);
             try (RocksDB database =
                     RocksDB.openReadOnly(options, folder.toString(), families, handles)) {
                 try {

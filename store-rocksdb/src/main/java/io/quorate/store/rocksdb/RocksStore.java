@@ -1,6 +1,7 @@
 package io.quorate.store.rocksdb;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
@@ -102,8 +103,9 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
      * not changed. Stop its writers first. After a failure or a crash, the store is still empty.
      *
      * @param folder takes the store, and for a while an uncompressed copy of the data
-     * @throws IOException if the store has data already, or the database needs a comparator or a
-     *     merge operator of the application
+     * @throws IOException if the store has data already, or the copy might not be exact: the
+     *     database needs a comparator or a merge operator of the application, was written through
+     *     {@code TtlDB}, or has its log in another folder
      */
     public static void importDatabase(Path plain, Path folder) throws IOException {
         if (!PlainDatabase.existsIn(plain)) {
@@ -191,6 +193,11 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
     }
 
     @Override
+    public boolean isBatchFull() {
+        return batch.isFull();
+    }
+
+    @Override
     public void rollBack() throws IOException {
         // First, since the batch may have filled the heap.
         batch.clear();
@@ -266,17 +273,34 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
     }
 
     /** Returns what gives the query's result, or throws its exception. */
-    private static <V extends @Nullable Object> Callable<V> run(
-            Query<KeyValues, V> query, KvView view) {
-        try (Transaction transaction = new Transaction(new CommittedRows.OfView(view), null)) {
+    private <V extends @Nullable Object> Callable<V> run(Query<KeyValues, V> query, KvView view) {
+        Transaction transaction = new Transaction(new CommittedRows.OfView(view), null);
+        Callable<V> outcome;
+        try (transaction) {
             V value = query.run(transaction.columnFamily(KvStore.DEFAULT_COLUMN_FAMILY));
-            return () -> value;
+            outcome = () -> value;
         } catch (Exception e) {
             // The store must not take it for a failure of its own.
+            outcome =
+                    () -> {
+                        throw e;
+                    };
+        }
+        Optional<Throwable> damage = transaction.failureOfStore().filter(RocksStore::isDamage);
+        if (damage.isPresent()) {
             return () -> {
-                throw e;
+                throw new Damaged(
+                        "the store in " + folder + " is damaged: " + damage.get().getMessage(),
+                        damage.get());
             };
         }
+        return outcome;
+    }
+
+    private static boolean isDamage(Throwable failure) {
+        return Shortage.of(failure).isEmpty()
+                && !(failure instanceof ConsensusException known
+                        && known.error() instanceof ConsensusError.Closed);
     }
 
     @Override

@@ -82,12 +82,21 @@ final class Transaction implements AutoCloseable {
      */
     synchronized void finish() throws IOException {
         close();
-        if (failure instanceof UncheckedIOException || failure instanceof ConsensusException) {
+        if (failureOfStore().isPresent()) {
             throw new IOException("the store has failed: " + failure, failure);
         }
         if (failure != null) {
             throw new TransactionalStore.UncertainFailure(failure);
         }
+    }
+
+    /** What the store has thrown at a read. */
+    synchronized Optional<Throwable> failureOfStore() {
+        return Optional.ofNullable(failure)
+                .filter(
+                        each ->
+                                each instanceof UncheckedIOException
+                                        || each instanceof ConsensusException);
     }
 
     @Override

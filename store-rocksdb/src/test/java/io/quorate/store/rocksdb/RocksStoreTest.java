@@ -4,9 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.StateSnapshot;
+import io.quorate.api.support.DurableFiles;
 import io.quorate.kv.KvEntry;
+import io.quorate.testing.soak.Seeded;
+import io.quorate.testing.soak.Seeds;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,6 +35,8 @@ import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.StringAppendOperator;
+import org.rocksdb.TtlDB;
 
 class RocksStoreTest {
 
@@ -65,42 +74,101 @@ class RocksStoreTest {
     }
 
     @Test
-    void commandsAndQueriesSeeWhatASortedMapHas() throws Exception {
-        Random random = new Random(1);
+    @Seeded
+    void commandsAndQueriesSeeWhatASortedMapHas(Seeds seeds) throws Exception {
+        seeds.each(2, this::compareWithSortedMap);
+    }
+
+    private void compareWithSortedMap(long seed) throws Exception {
+        Random random = new Random(seed);
+        Path world = Files.createTempDirectory(folder, "world");
         NavigableMap<Bytes, Bytes> model = new TreeMap<>();
-        try (RocksStore store = RocksStore.open(folder)) {
+        NavigableMap<Bytes, Bytes> committed = model;
+        RocksStore store = RocksStore.open(world.resolve("0"));
+        try {
             for (int position = 1; position < 1_000; position++) {
                 NavigableMap<Bytes, Bytes> changed = new TreeMap<>(model);
-                KeyValues data = store.beginCommand(TIME);
-                data.columnFamily("defaul").put(key(random), Bytes.EMPTY);
-                data.columnFamily("defaulu").put(key(random), Bytes.EMPTY);
-                for (int i = 0; i < 3; i++) {
-                    Bytes key = key(random);
-                    if (random.nextInt(3) == 0) {
-                        data.delete(key);
-                        changed.remove(key);
-                    } else {
-                        data.put(key, Bytes.utf8("" + position));
-                        changed.put(key, Bytes.utf8("" + position));
-                    }
-                }
-                assertRanges(data, changed, random);
+                change(store.beginCommand(TIME), changed, random);
                 if (random.nextInt(4) == 0) {
                     store.undoCommand();
                 } else {
                     store.endCommand();
                     model = changed;
                 }
-                if (random.nextInt(8) == 0) {
+                if (random.nextInt(50) == 0) {
+                    store.rollBack();
+                    model = committed;
+                } else if (random.nextInt(8) == 0) {
                     store.commit(position, Map.of(key(random), Optional.of(Bytes.EMPTY)));
-                    NavigableMap<Bytes, Bytes> committed = model;
-                    store.query(
-                            view -> {
-                                assertRanges(view, committed, random);
-                                return true;
-                            });
+                    committed = model;
+                    if (random.nextInt(30) == 0) {
+                        store = movedBySnapshot(store, world.resolve("" + position));
+                    }
+                    assertQuerySees(store, committed, random);
                 }
             }
+        } finally {
+            store.close();
+        }
+        DurableFiles.deleteTree(world);
+    }
+
+    private static void change(KeyValues data, NavigableMap<Bytes, Bytes> model, Random random) {
+        data.columnFamily("defaul").put(key(random), Bytes.EMPTY);
+        data.columnFamily("defaulu").put(key(random), Bytes.EMPTY);
+        for (int i = 0; i < 3; i++) {
+            Bytes key = key(random);
+            if (random.nextInt(40) == 0) {
+                List<Bytes> ends = Stream.of(key, key(random)).sorted().toList();
+                Map<Bytes, Bytes> range = model.subMap(ends.get(0), ends.get(1));
+                assertThat(data.deleteRange(ends.get(0), Optional.of(ends.get(1))))
+                        .isEqualTo(range.size());
+                range.clear();
+            } else if (random.nextInt(3) == 0) {
+                data.delete(key);
+                model.remove(key);
+            } else {
+                model.put(key, Bytes.utf8("" + random.nextInt()));
+                data.put(key, model.get(key));
+            }
+        }
+        assertRanges(data, model, random);
+    }
+
+    private static void assertQuerySees(
+            RocksStore store, NavigableMap<Bytes, Bytes> model, Random random) throws Exception {
+        store.query(
+                view -> {
+                    assertRanges(view, model, random);
+                    return true;
+                });
+    }
+
+    /** Loads a snapshot into another store, and opens that one again. */
+    private static RocksStore movedBySnapshot(RocksStore source, Path target) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (source;
+                StateSnapshot snapshot = source.snapshot();
+                RocksStore next = RocksStore.open(target)) {
+            snapshot.writeTo(out);
+            next.restore(snapshot.position(), new ByteArrayInputStream(out.toByteArray()));
+        }
+        return RocksStore.open(target);
+    }
+
+    @Test
+    void aBatchIsFullByWhatItHolds() throws IOException {
+        try (RocksStore store = RocksStore.open(folder)) {
+            int commands = 0;
+            for (; !store.isBatchFull() && commands < 1_000; commands++) {
+                store.beginCommand(TIME)
+                        .put(Bytes.utf8("" + commands), Bytes.wrap(new byte[100_000]));
+                store.endCommand();
+            }
+            assertThat(commands).isBetween(2, 100);
+
+            store.commit(1, Map.of());
+            assertThat(store.isBatchFull()).isFalse();
         }
     }
 
@@ -182,6 +250,48 @@ class RocksStoreTest {
                                     .map(entry -> entry.value().toUtf8()))
                     .containsExactly("a", "b,c");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {";", " ", ", ", "\n", "::", "#", "\\", "$1", "é", "}"})
+    void anImportAppendsAsTheApplicationDid(String delimiter) throws Exception {
+        try (StringAppendOperator operator = appendingWith(delimiter)) {
+            RocksStore.importDatabase(
+                    plainDatabase(new ColumnFamilyOptions().setMergeOperator(operator)),
+                    folder.resolve("store"));
+        }
+        try (RocksStore store = RocksStore.open(folder.resolve("store"))) {
+            assertThat(store.beginCommand(TIME).columnFamily("n").get(Bytes.wrap(new byte[] {2})))
+                    .contains(Bytes.utf8("b" + delimiter + "c"));
+        }
+    }
+
+    private static StringAppendOperator appendingWith(String delimiter) {
+        RocksDB.loadLibrary();
+        return new StringAppendOperator(delimiter);
+    }
+
+    @Test
+    void whatAnImportCannotRepeatIsRefused() throws Exception {
+        Path merged;
+        try (StringAppendOperator unrecorded = appendingWith("")) {
+            merged = plainDatabase(new ColumnFamilyOptions().setMergeOperator(unrecorded));
+        }
+        try (Options options = new Options().setCreateIfMissing(true)) {
+            TtlDB.open(options, folder.resolve("ttl").toString()).close();
+            RocksDB.open(
+                            options.setWalDir(folder.resolve("logs").toString()),
+                            folder.resolve("apart").toString())
+                    .close();
+        }
+        Path target = folder.resolve("store");
+
+        assertThatThrownBy(() -> RocksStore.importDatabase(merged, target))
+                .hasMessageContaining("merge operator");
+        assertThatThrownBy(() -> RocksStore.importDatabase(folder.resolve("ttl"), target))
+                .hasMessageContaining("TtlDB");
+        assertThatThrownBy(() -> RocksStore.importDatabase(folder.resolve("apart"), target))
+                .hasMessageContaining("wal_dir");
     }
 
     @Test
