@@ -4,6 +4,7 @@ import static io.quorate.it.NodeCluster.join;
 import static io.quorate.it.Polling.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.quorate.api.ConsensusError;
@@ -17,6 +18,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -243,6 +245,41 @@ class UpgradeIT {
         }
     }
 
+    /** Under the rules of 0.6.0, the last statement cascades, and a commit is refused. */
+    @ParameterizedTest
+    @CsvSource({"raft", "paxos"})
+    void aDatabaseKeepsTheReleasedRulesUntilTheLastMemberIsUpgraded(String engine) throws Exception {
+        String[] arguments = argumentsOfTwo(engine, "thrift");
+        String script =
+                "CREATE TABLE p (id PRIMARY KEY); CREATE TABLE IF NOT EXISTS c (p REFERENCES p ON DELETE CASCADE);"
+                        + " INSERT INTO p VALUES (1); INSERT INTO c VALUES (1); DROP TABLE p";
+        Process old =
+                new ProcessBuilder(commandOf(SqlProcess.class, arguments))
+                        .redirectError(directory.resolve("old.log").toFile())
+                        .start();
+        try (SqlProcess.Scripts second = new SqlProcess.Scripts(2, arguments);
+                Replica replica = NotesProcess.start(2, second, arguments)) {
+            String result = submitAt(old, script);
+            lead(replica, 2);
+            assertThat(join(replica.typed(second).submit(script))).isEqualTo(result);
+            assertThat(join(replica.admin().digest()).isEqual()).isTrue();
+            old.destroyForcibly().waitFor();
+
+            try (SqlProcess.Scripts first = new SqlProcess.Scripts(1, arguments);
+                    Replica upgraded = NotesProcess.start(1, first, arguments)) {
+                await("the current rules", () -> join(upgraded.typed(first).submit("SELECT 1")).startsWith("new"));
+                assertThatThrownBy(() -> join(replica.typed(second).submit(script))).hasMessageContaining("rows of c");
+                assertThat(join(replica.admin().digest()).isEqual()).isTrue();
+            }
+
+            old = new ProcessBuilder(commandOf(SqlProcess.class, arguments)).redirectErrorStream(true).start();
+            old.getOutputStream().close();
+            assertThat(new String(old.getInputStream().readAllBytes(), UTF_8)).contains("format of sessions");
+        } finally {
+            old.destroyForcibly().waitFor();
+        }
+    }
+
     /** The pause outlasts the readings of the clocks, and lets the groups fall asleep. */
     @ParameterizedTest
     @CsvSource({"grpc", "thrift"})
@@ -363,12 +400,14 @@ class UpgradeIT {
 
     /** Runs a class of these tests on the jars of the last release. */
     private static List<String> commandOf(Class<?> main, String... arguments) throws Exception {
+        Path old = Release.last().checkout();
         String classPath =
-                Release.last().checkout()
-                        + "/cli/target/quorate/lib/*"
-                        + File.pathSeparator
-                        + NEW
-                        + "/it-tests/target/test-classes";
+                String.join(
+                        File.pathSeparator,
+                        old + "/cli/target/quorate/lib/*",
+                        old + "/store-sqlite/target/classes",
+                        Path.of(DriverManager.getDriver("jdbc:sqlite:").getClass().getProtectionDomain().getCodeSource().getLocation().toURI()).toString(),
+                        NEW + "/it-tests/target/test-classes");
         List<String> command = OutsideProjects.java("-cp", classPath, main.getName());
         command.addAll(List.of(arguments));
         return command;

@@ -1,5 +1,6 @@
 package io.quorate.store.sqlite;
 
+import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,8 +10,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +29,9 @@ final class CanonicalForm {
     /** The indexes of full-text search, whose segments depend on where transactions end. */
     private static final Pattern SEARCH_INDEX =
             Pattern.compile(".*_(data|idx|segments|segdir|stat)");
+
+    private static final String STORED_COLUMNS =
+            "SELECT name FROM pragma_table_xinfo(?) WHERE hidden <> 2 ORDER BY cid";
 
     private static final int NULL = 0;
     private static final int INTEGER = 1;
@@ -46,8 +54,14 @@ final class CanonicalForm {
         return names;
     }
 
-    static void write(Connection connection, OutputStream target) throws IOException, SQLException {
-        DataOutputStream out = new DataOutputStream(target);
+    /** Returns a checksum for each table. */
+    static Map<String, String> write(Connection connection, OutputStream target)
+            throws IOException, SQLException {
+        Map<String, String> checksums = new HashMap<>();
+        CRC32C sum = new CRC32C();
+        DataOutputStream out =
+                new DataOutputStream(
+                        new BufferedOutputStream(new CheckedOutputStream(target, sum)));
         writeRows(connection, "SELECT * FROM pragma_user_version, pragma_application_id", out);
         writeRows(
                 connection,
@@ -55,17 +69,42 @@ final class CanonicalForm {
                         + IS_OWN
                         + " ORDER BY type, name",
                 out);
+        checksums.put("sqlite_schema", take(out, sum));
         for (String table : tables(connection)) {
-            writeRows(connection, selectAll(connection, table), out);
+            writeTable(connection, table, out);
+            checksums.put(table, take(out, sum));
         }
-        out.flush();
+        return checksums;
     }
 
-    private static String selectAll(Connection connection, String table) throws SQLException {
+    private static String take(OutputStream out, CRC32C sum) throws IOException {
+        out.flush();
+        String value = Long.toHexString(sum.getValue());
+        sum.reset();
+        return value;
+    }
+
+    private static void writeTable(Connection connection, String table, DataOutputStream out)
+            throws IOException, SQLException {
+        try {
+            writeRows(connection, select(connection, table, "*"), out);
+        } catch (SQLException e) {
+            if (!GuardedConnection.isRejection(e)) {
+                throw e;
+            }
+            // A generated column fails at the same row everywhere, or there are too many columns.
+            for (String column : Sql.texts(connection, STORED_COLUMNS, table)) {
+                writeRows(connection, select(connection, table, Sql.quoted(column)), out);
+            }
+        }
+    }
+
+    private static String select(Connection connection, String table, String columns)
+            throws SQLException {
         String from = " FROM main." + Sql.quoted(table) + " ORDER BY ";
         if (Sql.texts(connection, "SELECT wr FROM pragma_table_list(?)", table)
                 .equals(List.of("0"))) {
-            return "SELECT _rowid_, *" + from + "1";
+            return "SELECT _rowid_, " + columns + from + "1";
         }
         // The key's own collation and direction make the order total, and spare a sort.
         String key =
@@ -74,7 +113,7 @@ final class CanonicalForm {
                 FROM pragma_index_list(?) AS i, pragma_index_xinfo(i.name) AS c
                 WHERE i.origin = 'pk' AND c.key ORDER BY c.seqno
                 """;
-        return "SELECT *" + from + String.join(", ", Sql.texts(connection, key, table));
+        return "SELECT " + columns + from + String.join(", ", Sql.texts(connection, key, table));
     }
 
     private static void writeRows(Connection connection, String query, DataOutputStream out)

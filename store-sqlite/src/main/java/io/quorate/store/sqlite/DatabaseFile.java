@@ -60,7 +60,7 @@ final class DatabaseFile implements AutoCloseable {
         if (Files.isDirectory(given)) {
             throw new IOException(given + " is a folder; name the file of the database");
         }
-        Path path = Files.exists(given) ? given.toRealPath() : given.toAbsolutePath();
+        Path path = resolve(given);
         Path workFolder = sibling(path, "-quorate");
         DurableFiles.createDirectories(workFolder);
         DirectoryLock lock = DirectoryLock.acquire(workFolder);
@@ -73,11 +73,47 @@ final class DatabaseFile implements AutoCloseable {
                 PrivateFiles.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
                         .close();
             }
+            requireNoMount(path, workFolder);
         } catch (IOException e) {
             lock.close();
             throw e;
         }
         return new DatabaseFile(path, workFolder, lock, setup);
+    }
+
+    /** Follows a link also if its target is missing, since a snapshot would replace the link. */
+    private static Path resolve(Path given) throws IOException {
+        if (Files.notExists(given) && Files.isSymbolicLink(given)) {
+            return resolve(given.resolveSibling(Files.readSymbolicLink(given)));
+        }
+        return Files.exists(given) ? given.toRealPath() : given.toAbsolutePath();
+    }
+
+    /** No hard link crosses a mount, even within one file system. */
+    private static void requireNoMount(Path path, Path workFolder) throws IOException {
+        Path link = workFolder.resolve(COPY_PREFIX + "link");
+        if (!Files.isWritable(path) || canLink(link, path)) {
+            return;
+        }
+        Path neighbour = Files.createFile(workFolder.resolve(COPY_PREFIX + "neighbour"));
+        boolean hasLinks = canLink(link, neighbour);
+        Files.delete(neighbour);
+        if (hasLinks) {
+            throw new IOException(
+                    "the database "
+                            + path
+                            + " is a mount of its own, so its latest commits would lie outside its volume, and no snapshot could replace it; mount its folder instead");
+        }
+    }
+
+    private static boolean canLink(Path link, Path target) throws IOException {
+        try {
+            Files.createLink(link, target);
+        } catch (UnsupportedOperationException | FileSystemException e) {
+            return false;
+        }
+        Files.delete(link);
+        return true;
     }
 
     private static Path sibling(Path file, String suffix) {
@@ -106,12 +142,54 @@ final class DatabaseFile implements AutoCloseable {
                         config.createConnection("jdbc:sqlite:" + file.toUri().toASCIIString());
         try {
             Sql.texts(connection, "PRAGMA wal_autocheckpoint = " + PAGES_PER_CHECKPOINT);
-            setup.prepare(connection);
+            prepare(connection);
             return connection;
         } catch (SQLException | RuntimeException e) {
             connection.close();
             throw e;
         }
+    }
+
+    private void prepare(Connection connection) throws SQLException {
+        Sql.run(connection, "PRAGMA query_only = true");
+        try {
+            setup.prepare(connection);
+        } catch (SQLException e) {
+            throw isWrite(e)
+                    ? new SQLException(
+                            "its setup writes, as PRAGMA optimize and ANALYZE do, so the replicas would differ; change a database only with commands and migrations",
+                            e)
+                    : e;
+        }
+        Sql.run(connection, "PRAGMA query_only = false");
+    }
+
+    private static boolean isWrite(Throwable thrown) {
+        return thrown instanceof SQLException sql
+                && sql.getErrorCode() == SQLiteErrorCode.SQLITE_READONLY.code;
+    }
+
+    /**
+     * Refuses a setup that analyzes tables. On the real database, it may do so only later, once a
+     * table has grown.
+     */
+    void trySetup() throws SQLException {
+        try (Connection trial = new SQLiteConfig().createConnection("jdbc:sqlite::memory:")) {
+            Sql.run(trial, "CREATE TABLE unanalyzed (x UNIQUE); INSERT INTO unanalyzed VALUES (1)");
+            try {
+                prepare(trial);
+            } catch (SQLException | RuntimeException e) {
+                // Otherwise, it may just miss the application's tables.
+                if (e.getCause() != null && isWrite(e.getCause())) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** The size of the write-ahead log. */
+    long logBytes() {
+        return sibling(path, "-wal").toFile().length();
     }
 
     /** The name of a folder that does not exist yet, on the database's file system. */

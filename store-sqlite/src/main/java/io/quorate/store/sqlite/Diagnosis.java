@@ -3,12 +3,9 @@ package io.quorate.store.sqlite;
 import io.quorate.api.support.Shortage;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
@@ -113,36 +110,35 @@ final class Diagnosis {
         }
     }
 
-    /** The candidates are in SQLite's order. */
     private File temporaryFolder() throws SQLException {
         try (Connection connection = file.connect()) {
-            Stream<String> usual =
-                    File.separatorChar == '/'
-                            ? Stream.of(
-                                    System.getenv("SQLITE_TMPDIR"),
-                                    System.getenv("TMPDIR"),
-                                    "/var/tmp",
-                                    "/usr/tmp",
-                                    "/tmp")
-                            : Stream.of(System.getenv("TMP"), System.getenv("TEMP"));
-            return Stream.concat(
-                            Sql.texts(connection, "PRAGMA temp_store_directory").stream(), usual)
-                    .filter(Objects::nonNull)
-                    .map(File::new)
-                    .filter(folder -> folder.isDirectory() && Files.isWritable(folder.toPath()))
-                    .findFirst()
-                    .orElse(new File("."));
+            return TemporaryFolder.of(connection).orElse(new File("."));
         }
+    }
+
+    /**
+     * Whether a query has failed since the file is damaged or unreadable. Any thread may call this.
+     */
+    boolean isDamage(Throwable thrown) {
+        return thrown instanceof SQLException sql
+                && switch (codeOf(sql)) {
+                    case SQLITE_IOERR_READ, SQLITE_IOERR_SHORT_READ, SQLITE_IOERR_CORRUPTFS -> true;
+                    case SQLITE_CORRUPT, SQLITE_NOTADB -> hasDamagedPages();
+                    default -> false;
+                };
+    }
+
+    static boolean isFailedSync(SQLException thrown) {
+        return codeOf(thrown) == SQLiteErrorCode.SQLITE_IOERR_FSYNC
+                || codeOf(thrown) == SQLiteErrorCode.SQLITE_IOERR_DIR_FSYNC;
     }
 
     /** Reads the whole committed database, on a connection that has cached none of it. */
     private boolean hasDamagedPages() {
         try (Connection connection = file.connect()) {
-            // The other complaints are about rows and search indexes, which commands can spoil.
-            return DatabaseCopy.firstComplaint(connection).startsWith("*** in database");
+            return DatabaseCopy.firstComplaint(connection).startsWith(DatabaseCopy.OF_PAGES);
         } catch (SQLException e) {
-            return !GuardedConnection.isRejection(e)
-                    && codeOf(e) != SQLiteErrorCode.SQLITE_CORRUPT_VTAB;
+            return !GuardedConnection.isRejection(e);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.store.sqlite;
 
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.BatchUpdateException;
@@ -98,7 +97,13 @@ final class GuardedConnection implements AutoCloseable {
     }
 
     private final Connection connection;
-    private final Consumer<List<String>> onStatement;
+    private final Driver driver;
+    private final boolean hasCurrentRules;
+    private final Consumer<List<SqlText>> onSql;
+
+    /** Null in a command, which no other thread may interrupt: the replicas would differ. */
+    private final @Nullable Runnable cancelQuery;
+
     private final Set<AutoCloseable> open = Collections.newSetFromMap(new IdentityHashMap<>(4));
     private boolean isOver;
     private boolean hasLargestRowId;
@@ -108,12 +113,43 @@ final class GuardedConnection implements AutoCloseable {
     private @Nullable Throwable failure;
     private @Nullable String rejection;
 
-    /**
-     * @param onStatement gets the tokens of all SQL before it runs
-     */
-    GuardedConnection(Connection real, Consumer<List<String>> onStatement) {
-        this.onStatement = onStatement;
-        this.connection = guard(Connection.class, real);
+    private GuardedConnection(
+            Connection real,
+            Driver driver,
+            boolean hasCurrentRules,
+            Consumer<List<SqlText>> onSql,
+            @Nullable Runnable cancelQuery) {
+        this.driver = driver;
+        this.hasCurrentRules = hasCurrentRules;
+        this.onSql = onSql;
+        this.cancelQuery = cancelQuery;
+        this.connection = guard(Connection.class, real, null);
+    }
+
+    static GuardedConnection ofCommand(Connection real, Rules rules, Schema schema) {
+        if (!rules.areCurrent()) {
+            return new GuardedConnection(
+                    real,
+                    Driver.PLAIN,
+                    false,
+                    script ->
+                            schema.onStatement(
+                                    script.stream()
+                                            .flatMap(each -> each.tokens().stream())
+                                            .toList()),
+                    null);
+        }
+        Driver dates = new ZonedDates(Driver.PLAIN, rules.zone());
+        return new GuardedConnection(
+                real,
+                new InnerTransactions(new TableDrops(dates, real, schema), schema),
+                true,
+                script -> script.forEach(each -> schema.onStatement(each.tokens())),
+                null);
+    }
+
+    static GuardedConnection ofQuery(Connection real, Driver driver, Runnable cancel) {
+        return new GuardedConnection(real, driver, true, script -> {}, cancel);
     }
 
     Connection connection() {
@@ -143,7 +179,11 @@ final class GuardedConnection implements AutoCloseable {
         failure = failure == null ? cause : failure;
     }
 
-    /** Notes why the command must be undone, and refuses all further calls. */
+    synchronized Optional<Throwable> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    /** Notes why the command or query must end, and refuses all further calls. */
     synchronized void reject(String reason) {
         rejection = rejection == null ? reason : rejection;
     }
@@ -156,7 +196,7 @@ final class GuardedConnection implements AutoCloseable {
                         + Long.MAX_VALUE
                         + " in "
                         + table
-                        + " would make later ones differ between replicas");
+                        + " would make later ones differ between replicas; give that row a smaller one");
     }
 
     /**
@@ -186,15 +226,17 @@ final class GuardedConnection implements AutoCloseable {
         open.clear();
     }
 
-    private void classify(Throwable thrown) {
+    /** Notes a failure, unless every replica throws this alike. */
+    synchronized void classify(Throwable thrown) {
+        if (cancelQuery != null && isInterrupt(thrown)) {
+            return;
+        }
         if (thrown instanceof BatchUpdateException
                 && thrown.getCause() instanceof SQLException cause) {
             classify(cause);
-        } else if (isCancelled
-                && thrown instanceof SQLException sql
-                && sql.getErrorCode() == SQLiteErrorCode.SQLITE_INTERRUPT.code) {
+        } else if (isCancelled && isInterrupt(thrown)) {
             // Without the code, it does not pass for trouble of the machine.
-            fail(new SQLException("the command has cancelled its own statement", sql));
+            fail(new SQLException("the command has cancelled its own statement", thrown));
         } else if (thrown instanceof Error
                 || (thrown instanceof SQLException sql
                         && !isRejection(sql)
@@ -203,30 +245,47 @@ final class GuardedConnection implements AutoCloseable {
         }
     }
 
+    private static boolean isInterrupt(Throwable thrown) {
+        return thrown instanceof SQLException sql
+                && sql.getErrorCode() == SQLiteErrorCode.SQLITE_INTERRUPT.code;
+    }
+
     private boolean isOutOfRowIds(SQLException thrown) {
         return hasLargestRowId && thrown.getErrorCode() == SQLiteErrorCode.SQLITE_FULL.code;
     }
 
-    private <T> T guard(Class<T> type, Object real) {
-        int rollbacksBefore = rollbacks;
+    /**
+     * An object of the driver behind its proxy.
+     *
+     * @param statement the proxy of the statement that has made it; else null
+     */
+    private record Target(Object real, @Nullable Statement statement, int rollbacksBefore) {}
+
+    private <T> T guard(Class<T> type, Object real, @Nullable Statement statement) {
+        Target target = new Target(real, statement, rollbacks);
         return type.cast(
                 Proxy.newProxyInstance(
                         GuardedConnection.class.getClassLoader(),
                         new Class<?>[] {type},
-                        (proxy, method, arguments) ->
-                                invoke(
-                                        proxy,
-                                        real,
-                                        rollbacksBefore,
-                                        method,
-                                        arguments == null ? new Object[0] : arguments)));
+                        (proxy, method, arguments) -> {
+                            // Without the lock, which the running statement holds.
+                            if (cancelQuery != null && method.getName().equals("cancel")) {
+                                cancelQuery.run();
+                                return null;
+                            }
+                            return invoke(
+                                    proxy,
+                                    target,
+                                    method,
+                                    arguments == null ? new Object[0] : arguments);
+                        }));
     }
 
     // The identity of a proxy matters, not its contents.
     @SuppressWarnings("ReferenceEquality")
     private synchronized @Nullable Object invoke(
-            Object proxy, Object real, int rollbacksBefore, Method method, Object[] arguments)
-            throws Throwable {
+            Object proxy, Target target, Method method, Object[] arguments) throws Throwable {
+        Object real = target.real;
         return switch (method.getName()) {
             case "equals" -> proxy == arguments[0];
             case "hashCode" -> System.identityHashCode(proxy);
@@ -236,6 +295,12 @@ final class GuardedConnection implements AutoCloseable {
             case "getConnection" -> connection;
             case "isWrapperFor" -> ((Class<?>) arguments[0]).isInstance(proxy);
             case "unwrap" -> unwrap(proxy, (Class<?>) arguments[0]);
+            case "getStatement" -> {
+                requireAllowed(real, method.getName(), arguments);
+                // That of the metadata stays open, since the driver uses it again.
+                Object made = hasCurrentRules ? null : call(real, method, arguments);
+                yield made == null ? target.statement : guard(Statement.class, made, null);
+            }
             case "setSavepoint" -> {
                 requireAllowed(real, method.getName(), arguments);
                 // The driver's numbers count per connection, and appear in its errors.
@@ -252,11 +317,11 @@ final class GuardedConnection implements AutoCloseable {
                 isCancelled |= method.getName().equals("cancel");
                 // SQLite would end the result only if an earlier command of the batch has changed
                 // the schema.
-                if (rollbacks != rollbacksBefore && method.getName().equals("next")) {
+                if (rollbacks != target.rollbacksBefore && method.getName().equals("next")) {
                     throw new SQLException(
                             "a rollback to a savepoint has ended this result; read all its rows before");
                 }
-                yield guarded(method.getReturnType(), call(real, method, arguments));
+                yield guarded(method.getReturnType(), call(real, method, arguments), proxy);
             }
         };
     }
@@ -273,7 +338,9 @@ final class GuardedConnection implements AutoCloseable {
             throws SQLException {
         if (isOver) {
             throw new SQLException(
-                    "a connection and its statements end with their command or query");
+                    cancelQuery != null && rejection != null
+                            ? rejection
+                            : "a connection and its statements end with their command or query");
         }
         if (failure != null || rejection != null) {
             throw new SQLException(
@@ -285,35 +352,41 @@ final class GuardedConnection implements AutoCloseable {
         if (arguments.length > 0
                 && arguments[0] instanceof String sql
                 && TAKING_SQL.contains(method)) {
-            onStatement.accept(SqlRules.check(sql));
+            List<SqlText> statements = SqlRules.check(sql);
+            // The driver would keep a statement that it cannot close, and so never close the file.
+            if (statements.isEmpty() && method.startsWith("prepare")) {
+                throw new SQLException("the SQL has no statement");
+            }
+            onSql.accept(statements);
         }
     }
 
-    private static boolean endsTransaction(String method, Object[] arguments) {
+    private boolean endsTransaction(String method, Object[] arguments) {
         return switch (method) {
-            case "commit", "abort" -> true;
-            case "rollback" -> arguments.length == 0;
-            case "setAutoCommit" -> arguments[0].equals(true);
+            case "abort" -> true;
+            case "commit" -> !hasCurrentRules;
+            case "rollback" -> !hasCurrentRules && arguments.length == 0;
+            case "setAutoCommit" -> !hasCurrentRules && arguments[0].equals(true);
             default -> false;
         };
     }
 
     private @Nullable Object call(Object real, Method method, Object[] arguments) throws Throwable {
         try {
-            return method.invoke(real, arguments);
-        } catch (InvocationTargetException e) {
-            classify(e.getTargetException());
-            throw e.getTargetException();
+            return driver.call(real, method, arguments);
+        } catch (Throwable e) {
+            classify(e);
+            throw e;
         }
     }
 
-    private @Nullable Object guarded(Class<?> type, @Nullable Object result) {
+    private @Nullable Object guarded(Class<?> type, @Nullable Object result, Object maker) {
         if (result == null || !GUARDED.contains(type)) {
             return result;
         }
         if (result instanceof AutoCloseable closeable) {
             open.add(closeable);
         }
-        return guard(type, result);
+        return guard(type, result, maker instanceof Statement statement ? statement : null);
     }
 }

@@ -35,10 +35,7 @@ final class OwnTables {
     }
 
     private static boolean existIn(Connection connection) throws SQLException {
-        return Sql.number(
-                        connection,
-                        "SELECT count(*) FROM sqlite_master WHERE name = 'quorate_sessions'")
-                > 0;
+        return Sql.hasTable(connection, "quorate_sessions");
     }
 
     static long position(Connection connection) throws SQLException {

@@ -9,6 +9,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,8 @@ final class Readers implements AutoCloseable {
 
     private final Set<SQLiteConnection> all = ConcurrentHashMap.newKeySet();
     private final BlockingQueue<SQLiteConnection> idle = new ArrayBlockingQueue<>(IDLE_MAX);
+
+    private final AtomicInteger pinned = new AtomicInteger();
 
     /** Guarded by {@link #use}. */
     private boolean isClosed;
@@ -81,6 +84,11 @@ final class Readers implements AutoCloseable {
         } finally {
             use.readLock().unlock();
         }
+    }
+
+    /** Whether the result of some {@link #capture} is open. */
+    boolean hasPinnedState() {
+        return pinned.get() > 0;
     }
 
     private SQLiteConnection take() throws SQLException {
@@ -147,6 +155,7 @@ final class Readers implements AutoCloseable {
             this.connection = connection;
             this.position = position;
             this.export = export;
+            pinned.incrementAndGet();
         }
 
         @Override
@@ -173,8 +182,11 @@ final class Readers implements AutoCloseable {
         public void close() {
             use.readLock().lock();
             try {
-                if (isOpen.getAndSet(false) && all.contains(connection)) {
-                    giveBack(connection);
+                if (isOpen.getAndSet(false)) {
+                    pinned.decrementAndGet();
+                    if (all.contains(connection)) {
+                        giveBack(connection);
+                    }
                 }
             } finally {
                 use.readLock().unlock();

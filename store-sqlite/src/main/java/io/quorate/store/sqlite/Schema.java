@@ -13,10 +13,19 @@ import java.util.stream.IntStream;
  */
 final class Schema {
 
+    private static final String TABLES_WITH_ROW_IDS =
+            """
+            SELECT m.name FROM sqlite_master AS m WHERE m.type = 'table' AND m.rootpage > 0
+                AND NOT EXISTS (SELECT 1 FROM pragma_index_info(m.name))
+            """;
+
     private final Connection connection;
 
     /** The functions that indexes and generated columns call. */
     private final Set<String> storedFunctions = new HashSet<>();
+
+    /** The tables that had the largest row ID when the command began. No command can add one. */
+    private final Set<String> exhaustedTables = new HashSet<>();
 
     private boolean mayHaveDeferredKey;
     private boolean mayHaveAutoincrement;
@@ -29,18 +38,50 @@ final class Schema {
 
     /** Call it before each command. */
     void refresh() throws SQLException {
+
         if (isStale) {
+            if (Sql.hasTable(connection, "sqlite_stat1")) {
+                // SQLite keeps estimates for a dropped index, which a new connection would lack.
+                Sql.run(connection, "PRAGMA writable_schema = RESET");
+            }
             storedFunctions.clear();
             mayHaveDeferredKey = false;
             mayHaveAutoincrement = false;
             mayHaveVirtualTable = false;
             for (String sql :
                     Sql.texts(connection, "SELECT sql FROM sqlite_master WHERE sql NOT NULL")) {
-                onStatement(SqlRules.tokensOf(sql));
+                SqlText.split(sql).forEach(definition -> onStatement(definition.tokens()));
             }
             mayHaveAutoincrement &= hasSequences();
             isStale = false;
         }
+    }
+
+    /** Call it before {@link #refresh}, if {@link #isExhausted} matters. */
+    void findExhaustedTables() throws SQLException {
+        List<String> candidates =
+                isStale ? Sql.texts(connection, TABLES_WITH_ROW_IDS) : List.copyOf(exhaustedTables);
+        exhaustedTables.clear();
+        for (String table : candidates) {
+            String query =
+                    "SELECT 1 FROM main."
+                            + Sql.quoted(table)
+                            + " WHERE _rowid_ = "
+                            + Long.MAX_VALUE;
+            if (!Sql.texts(connection, query).isEmpty()) {
+                exhaustedTables.add(table);
+            }
+        }
+    }
+
+    /** Whether SQLite would pick a new row ID of this table by chance. */
+    boolean isExhausted(String table) {
+        return exhaustedTables.contains(table);
+    }
+
+    /** Whether the command has prepared a statement that changes the schema. */
+    boolean mayHaveChanged() {
+        return isStale;
     }
 
     /** Call it when changes of earlier commands were rolled back. */
@@ -92,6 +133,14 @@ final class Schema {
         return storedFunctions.contains(function);
     }
 
+    /**
+     * Whether the command may have created a virtual table. A rollback to an earlier savepoint
+     * removes that table, but not the changes that it keeps in memory. They then fail the commit.
+     */
+    boolean mayHaveNewVirtualTable() {
+        return isStale && mayHaveVirtualTable;
+    }
+
     boolean mayHaveVirtualTable() {
         return mayHaveVirtualTable;
     }
@@ -112,9 +161,6 @@ final class Schema {
     }
 
     private boolean hasSequences() throws SQLException {
-        return Sql.number(
-                        connection,
-                        "SELECT count(*) FROM sqlite_master WHERE name = 'sqlite_sequence'")
-                > 0;
+        return Sql.hasTable(connection, "sqlite_sequence");
     }
 }

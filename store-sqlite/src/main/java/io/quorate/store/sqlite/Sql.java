@@ -46,11 +46,19 @@ final class Sql {
         return Long.parseLong(texts(connection, query).get(0));
     }
 
+    static boolean hasTable(Connection connection, String name) throws SQLException {
+        return !texts(connection, "SELECT 1 FROM sqlite_master WHERE name = ?", name).isEmpty();
+    }
+
     static void setJournalMode(Connection connection, String mode) throws SQLException {
         List<String> reached = texts(connection, "PRAGMA journal_mode = " + mode);
         if (!reached.equals(List.of(mode))) {
             throw new SQLException("its journal mode stays " + reached + " instead of " + mode);
         }
+    }
+
+    static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
     }
 
     static String quoted(String name) {

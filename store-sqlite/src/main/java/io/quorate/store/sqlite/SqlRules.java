@@ -1,7 +1,6 @@
 package io.quorate.store.sqlite;
 
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -41,48 +40,23 @@ final class SqlRules {
     private static final Pattern LOCAL_TABLE =
             Pattern.compile("sqlite_(stat\\d|dbpage|stmt)|dbstat|pragma_(.+)");
 
-    /** SQLite takes it for a space. */
-    private static final char BYTE_ORDER_MARK = 0xFEFF;
-
     private SqlRules() {}
 
     /**
-     * Checks one or more statements, and returns their tokens.
+     * Checks one or more statements, and returns them.
      *
      * @throws SQLException if one is not allowed; it says why
      */
-    static List<String> check(String sql) throws SQLException {
-        List<String> tokens = tokensOf(sql);
-        for (int begin = 0; begin < tokens.size(); ) {
-            int end = endOfStatement(tokens, begin);
-            if (end > begin) {
-                checkStatement(tokens.subList(begin, end));
-            }
-            begin = end + 1;
+    static List<SqlText> check(String sql) throws SQLException {
+        List<SqlText> statements = SqlText.split(sql);
+        for (SqlText statement : statements) {
+            check(statement);
         }
-        return tokens;
+        return statements;
     }
 
-    /** The body of a trigger has statements of its own, and ends with {@code ; END}. */
-    private static int endOfStatement(List<String> tokens, int begin) {
-        boolean isTrigger =
-                at(tokens, begin).equals("create") && at(tokens, begin + 1).equals("trigger");
-        int end = begin;
-        while (end < tokens.size()
-                && !(tokens.get(end).equals(";")
-                        && (!isTrigger
-                                || (at(tokens, end - 1).equals("end")
-                                        && at(tokens, end - 2).equals(";"))))) {
-            end++;
-        }
-        return end;
-    }
-
-    private static String at(List<String> tokens, int index) {
-        return index < tokens.size() ? tokens.get(index) : "";
-    }
-
-    private static void checkStatement(List<String> tokens) throws SQLException {
+    private static void check(SqlText statement) throws SQLException {
+        List<String> tokens = statement.tokens();
         for (String token : tokens) {
             if (token.startsWith(OwnTables.PREFIX)) {
                 throw new SQLException(
@@ -95,8 +69,8 @@ final class SqlRules {
         }
         String verb = tokens.get(0);
         switch (verb) {
-            case "create" -> requireLasting(tokens);
-            case "pragma" -> requireHarmless(at(tokens, at(tokens, 2).equals(".") ? 3 : 1));
+            case "create" -> requireLasting(statement);
+            case "pragma" -> requireHarmless(statement.pragma());
             case "explain" -> {
                 // A pragma takes effect when it is compiled.
                 if (tokens.contains("pragma")) {
@@ -126,11 +100,11 @@ final class SqlRules {
         }
     }
 
-    private static void requireLasting(List<String> create) throws SQLException {
+    private static void requireLasting(SqlText create) throws SQLException {
         // The name comes at the latest after CREATE VIRTUAL TABLE IF NOT EXISTS.
-        List<String> head = create.subList(0, Math.min(create.size(), 8));
+        List<String> head = create.tokens().subList(0, Math.min(create.tokens().size(), 8));
         int schema = Collections.indexOfSubList(head, List.of("temp", "."));
-        if (Set.of("temp", "temporary").contains(at(create, 1))
+        if (Set.of("temp", "temporary").contains(create.token(1))
                 || (schema > 0 && !head.subList(0, schema).contains("as"))) {
             throw new SQLException(
                     "temporary tables, views and triggers would be lost at a restart; create a lasting one, and drop it");
@@ -142,53 +116,7 @@ final class SqlRules {
             throw new SQLException(
                     "PRAGMA "
                             + pragma
-                            + " concerns one connection or file, and not the replicated data; use it in SqliteStore.Setup, or from another program");
+                            + " concerns one connection or file, and not the replicated data; set an option in SqliteStore.Setup, and read a value with another program");
         }
-    }
-
-    /** Words and quoted names in lower case, and signs. A text is only its opening quote. */
-    static List<String> tokensOf(String sql) {
-        List<String> tokens = new ArrayList<>();
-        for (int at = 0; at < sql.length(); ) {
-            char first = sql.charAt(at);
-            int next = at + 1;
-            if (sql.startsWith("--", at)) {
-                next = after(sql, "\n", at);
-            } else if (sql.startsWith("/*", at)) {
-                next = after(sql, "*/", at + 2);
-            } else if (first == '\'') {
-                next = after(sql, "'", next);
-                tokens.add("'");
-            } else if (first == '"' || first == '`' || first == '[') {
-                next = after(sql, first == '[' ? "]" : String.valueOf(first), next);
-                tokens.add(nameIn(sql.substring(at + 1, Math.max(at + 1, next - 1))));
-            } else if (isInWord(first)) {
-                while (next < sql.length() && isInWord(sql.charAt(next))) {
-                    next++;
-                }
-                tokens.add(sql.substring(at, next).toLowerCase(Locale.ROOT));
-            } else if (first > ' ' && first != BYTE_ORDER_MARK) {
-                tokens.add(String.valueOf(first));
-            }
-            at = next;
-        }
-        return tokens;
-    }
-
-    /** A quoted name must not pass for the end of a statement. */
-    private static String nameIn(String quoted) {
-        return quoted.equals(";") ? "\"" : quoted.toLowerCase(Locale.ROOT);
-    }
-
-    private static int after(String sql, String end, int from) {
-        int found = sql.indexOf(end, from);
-        return found < 0 ? sql.length() : found + end.length();
-    }
-
-    private static boolean isInWord(char c) {
-        return Character.isLetterOrDigit(c)
-                || c == '_'
-                || c == '$'
-                || (c > 0x7F && c != BYTE_ORDER_MARK);
     }
 }

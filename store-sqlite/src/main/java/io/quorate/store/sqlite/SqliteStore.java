@@ -9,27 +9,37 @@ import io.quorate.api.support.OpenParts;
 import io.quorate.api.support.Shortage;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
-import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteJDBCLoader;
 
 /**
  * An SQLite database as the store of a {@link io.quorate.api.TransactionalStateMachine}. It may be
- * one that the application has used so far. The store switches it to WAL mode, and adds two tables
+ * one that the application has used so far. The store switches it to WAL mode, and adds tables
  * whose names begin with {@code quorate_}. Nothing else may write to it; other programs may read.
  *
  * <p>Commands and queries get a JDBC connection, whose statements are closed when they return.
  * Foreign keys are enforced, and deferred ones at the end of each command. In a command, {@code
  * CURRENT_TIMESTAMP} and {@code 'now'} are the group's time. What would differ between replicas
  * fails with an {@link SQLException}: {@code random()}, local time, temporary tables, {@code
- * ATTACH}, most pragmas, and the control of transactions.
+ * ATTACH}, most pragmas, and the SQL that controls transactions. The connection's {@code commit}
+ * and {@code rollback} work within the command.
+ *
+ * <p>A query fails after one minute, unless a statement's {@code setQueryTimeout} allows more.
+ * Another thread may {@code cancel} its statement.
  */
 public final class SqliteStore implements TransactionalStore<Connection> {
 
@@ -39,7 +49,8 @@ public final class SqliteStore implements TransactionalStore<Connection> {
 
         /**
          * Registers the application's functions and collations, or sets pragmas such as {@code
-         * cache_size} and {@code foreign_keys}. It must not change the database.
+         * cache_size} and {@code foreign_keys}. It cannot change the database. The store also tries
+         * it once on a database in memory.
          */
         void prepare(Connection connection) throws SQLException;
     }
@@ -47,7 +58,13 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     private final DatabaseFile file;
     private final Readers readers;
     private final Diagnosis diagnosis;
+    private final RunningQueries queries;
+    private final Housekeeping housekeeping;
+    private final Migrations migrations;
     private Writer writer;
+    private volatile Rules rules;
+    private volatile Upgrades upgrades = Upgrades.NONE;
+    private volatile CompletableFuture<Void> migrated = new CompletableFuture<>();
     private volatile long position;
 
     /** Why the files cannot be trusted until they are opened again; null while they can. */
@@ -56,19 +73,28 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     /** Why the batch cannot go on until {@link #rollBack}; null while it can. */
     private @Nullable IOException batchFailure;
 
-    private SqliteStore(DatabaseFile file) throws SQLException {
+    /** What the upgrade of the open batch has thrown; null if nothing. */
+    private @Nullable SQLException upgradeRejection;
+
+    private SqliteStore(DatabaseFile file, Migrations migrations, Duration queryTimeMax)
+            throws SQLException {
         this.file = file;
         this.writer = Writer.open(file);
         this.readers = new Readers(file);
         this.diagnosis = new Diagnosis(file);
+        this.queries = new RunningQueries(queryTimeMax);
+        this.housekeeping = new Housekeeping(file, readers, queries);
+        this.migrations = migrations;
         this.position = writer.position();
+        this.rules = writer.rules();
     }
 
     /**
      * Opens a database, and creates it if the file is missing. Temporary copies go into a folder
      * beside it, whose name ends with {@code -quorate}.
      *
-     * @throws IOException if it is no SQLite database, or another store has it open
+     * @throws IOException if it is no SQLite database, is a mount of its own, or another store has
+     *     it open
      */
     public static SqliteStore open(Path file) throws IOException {
         return open(file, connection -> {});
@@ -76,15 +102,99 @@ public final class SqliteStore implements TransactionalStore<Connection> {
 
     /** As {@link #open(Path)}, with the application's own setup of connections. */
     public static SqliteStore open(Path file, Setup setup) throws IOException {
+        return open(file, setup, Migrations.NONE);
+    }
+
+    /**
+     * As {@link #open(Path)}, with the migrations of the schema. They run once the group has begun.
+     *
+     * @throws IOException also if the files do not fit the migrations that the database has had
+     */
+    public static SqliteStore open(Path file, Migrations migrations) throws IOException {
+        return open(file, connection -> {}, migrations);
+    }
+
+    /** As {@link #open(Path, Migrations)}, with the application's own setup of connections. */
+    public static SqliteStore open(Path file, Setup setup, Migrations migrations)
+            throws IOException {
+        return open(file, setup, migrations, RunningQueries.TIME_MAX);
+    }
+
+    static SqliteStore open(Path file, Setup setup, Migrations migrations, Duration queryTimeMax)
+            throws IOException {
         LibraryCheck.of("the store on SQLite", SqliteStore.class)
                 .needs(Library.SQLITE, () -> DatabaseCopy.requireDriver())
                 .enforce();
+        loadNativeLibrary();
         DatabaseFile locked = DatabaseFile.lock(file, setup);
+        SqliteStore store = null;
         try {
-            return new SqliteStore(locked);
+            locked.trySetup();
+            store = new SqliteStore(locked, migrations, queryTimeMax);
+            store.start();
+            return store;
         } catch (SQLException | RuntimeException e) {
-            locked.close();
+            OpenParts.closeAll(store == null ? locked : store);
             throw locked.failure("cannot be opened", e);
+        }
+    }
+
+    private static void loadNativeLibrary() throws IOException {
+        try {
+            SQLiteJDBCLoader.initialize();
+        } catch (Exception | LinkageError e) {
+            throw new IOException(
+                    "SQLite's native library cannot be loaded from the temporary folder "
+                            + System.getProperty(
+                                    "org.sqlite.tmpdir", System.getProperty("java.io.tmpdir"))
+                            + ". It must be writable, and allow programs (no noexec); name another with -Dorg.sqlite.tmpdir=FOLDER",
+                    e);
+        }
+    }
+
+    private void start() throws SQLException {
+        readers.<Boolean, SQLException>read(
+                connection -> {
+                    migrations.requireFit(connection);
+                    return true;
+                });
+        findUpgrades();
+        housekeeping.atStart(writer.pages());
+    }
+
+    private void findUpgrades() throws SQLException {
+        List<Upgrade> pending = readers.read(connection -> Upgrade.pending(connection, migrations));
+        rules = writer.rules();
+        upgrades =
+                new Upgrades(
+                        Upgrade.idOf(migrations), pending.stream().map(Upgrade::encode).toList());
+        if (pending.stream().noneMatch(Upgrade.Migrate.class::isInstance)) {
+            migrated.complete(null);
+        }
+    }
+
+    /**
+     * Completes when this replica's database has had all its migrations. That needs a running group
+     * whose members have the same files, so wait for it only when a group begins, and not in a
+     * rolling upgrade. It fails with the {@link SQLException} of a migration that is rejected.
+     */
+    public CompletionStage<Void> migrated() {
+        // On another thread, since the replica's own would wait for whatever depends on it.
+        return migrated.whenCompleteAsync((done, failed) -> {}).minimalCompletionStage();
+    }
+
+    @Override
+    public Upgrades upgrades() {
+        return upgrades;
+    }
+
+    @Override
+    public void upgrade(Bytes upgrade) throws IOException, SQLException {
+        try {
+            intactWriter().upgrade(Upgrade.decode(upgrade));
+        } catch (SQLException e) {
+            upgradeRejection = e;
+            throw e;
         }
     }
 
@@ -153,6 +263,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
         reopen();
         position = writer.position();
         batchFailure = null;
+        upgradeRejection = null;
         try {
             former.close();
         } catch (SQLException e) {
@@ -162,12 +273,34 @@ public final class SqliteStore implements TransactionalStore<Connection> {
 
     @Override
     public void commit(long next, Map<Bytes, Optional<Bytes>> sessionRows) throws IOException {
+        boolean isUpgrade = writer.isUpgrading();
         try {
             intactWriter().commit(next, sessionRows);
             position = next;
         } catch (SQLException e) {
             throw failBatch(e, this::hasFailed);
         }
+        try {
+            if (isUpgrade) {
+                onUpgraded();
+            }
+            housekeeping.afterCommit(writer.pages());
+        } catch (SQLException e) {
+            // The next call reports it, since this one has committed and must not be tried again.
+            failure = hasFailed(e);
+        }
+    }
+
+    private void onUpgraded() throws SQLException {
+        SQLException rejection = upgradeRejection;
+        upgradeRejection = null;
+        if (rejection != null && !migrated.isDone()) {
+            CompletableFuture<Void> failed = migrated;
+            // The next leader tries again.
+            migrated = new CompletableFuture<>();
+            failed.completeExceptionally(rejection);
+        }
+        findUpgrades();
     }
 
     private Writer intactWriter() throws IOException {
@@ -211,22 +344,40 @@ public final class SqliteStore implements TransactionalStore<Connection> {
 
     @Override
     public <V extends @Nullable Object> V query(Query<Connection, V> query) throws Exception {
-        return readers.<V, Exception>read(connection -> run(query, connection));
+        return read(connection -> query);
     }
 
     @Override
     public <V> Optional<V> queryWithPosition(LongFunction<Query<Connection, V>> query)
             throws Exception {
-        return Optional.of(
-                readers.<V, Exception>read(
-                        connection ->
-                                run(query.apply(OwnTables.position(connection)), connection)));
+        return Optional.of(read(connection -> query.apply(OwnTables.position(connection))));
     }
 
-    private static <V extends @Nullable Object> V run(
-            Query<Connection, V> query, SQLiteConnection connection) throws Exception {
-        try (GuardedConnection guarded = new GuardedConnection(connection, tokens -> {})) {
-            return query.run(guarded.connection());
+    /**
+     * @param query creates the query within its transaction
+     */
+    private <V extends @Nullable Object> V read(
+            Readers.Read<Query<Connection, V>, SQLException> query) throws Exception {
+        return readers.<V, Exception>read(
+                connection -> {
+                    RunningQueries.Query running = queries.begin(connection, rules.zone());
+                    V result;
+                    try (running) {
+                        result = query.run(connection).run(running.guarded().connection());
+                    } catch (Exception e) {
+                        requireNoDamage(running.guarded().failure().orElse(e));
+                        throw e;
+                    }
+                    requireNoDamage(running.guarded().failure().orElse(null));
+                    return result;
+                });
+    }
+
+    private void requireNoDamage(@Nullable Throwable thrown) throws Damaged {
+        if (thrown != null && diagnosis.isDamage(thrown)) {
+            Damaged damaged = new Damaged(file.failure("is damaged", thrown).getMessage(), thrown);
+            failure = damaged;
+            throw damaged;
         }
     }
 
@@ -249,7 +400,31 @@ public final class SqliteStore implements TransactionalStore<Connection> {
 
     @Override
     public StateSnapshot canonicalForm() throws IOException {
-        return capture(CanonicalForm::write);
+        Map<String, String> checksums = new HashMap<>();
+        return new WithChecksums(
+                capture(
+                        (connection, out) ->
+                                checksums.putAll(CanonicalForm.write(connection, out))),
+                checksums);
+    }
+
+    private record WithChecksums(StateSnapshot form, Map<String, String> checksums)
+            implements Tables {
+
+        @Override
+        public long position() {
+            return form.position();
+        }
+
+        @Override
+        public void writeTo(OutputStream out) throws IOException {
+            form.writeTo(out);
+        }
+
+        @Override
+        public void close() {
+            form.close();
+        }
     }
 
     private StateSnapshot capture(Readers.Export export) throws IOException {
@@ -269,6 +444,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
                         replaceWith(copy.path());
                         position = restored;
                     });
+            findUpgrades();
         } catch (SQLException e) {
             throw file.failure("cannot be replaced by a snapshot", e);
         }
@@ -304,6 +480,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
 
     @Override
     public void close() {
+        migrated.completeExceptionally(new SQLException("the store is closed"));
         OpenParts.closeAll(readers, writer, file);
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.store.sqlite;
 import io.quorate.api.Bytes;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.sqlite.SQLiteCommitListener;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
+import org.sqlite.SQLiteUpdateListener;
 
 /**
  * The connection on which commands run. A batch is a transaction, and a command a savepoint within
@@ -21,7 +23,11 @@ import org.sqlite.SQLiteException;
  */
 final class Writer implements AutoCloseable {
 
-    private static final long LOG_BYTES_KEPT = 64 << 20;
+    /** The savepoint before the command. */
+    static final String COMMAND = "quorate_command";
+
+    /** Makes the search indexes write the changes that they keep in memory. */
+    static final String FLUSH = "SAVEPOINT quorate_flush";
 
     /** A lower limit of pages is the application's: every version of SQLite allows so many. */
     private static final long PAGES_UNLIMITED = (1 << 30) - 1;
@@ -33,7 +39,20 @@ final class Writer implements AutoCloseable {
     private final PreparedStatement savepoint;
     private final PreparedStatement flush;
     private final PreparedStatement release;
+    private final PreparedStatement freePages;
+    private final PreparedStatement allPages;
+    private final long pageBytes;
     private final long pagesMax;
+    private final boolean enforcesKeys;
+
+    private Rules rules;
+
+    /** As of the last commit. */
+    private Housekeeping.Pages pages;
+
+    /** Whether the open batch is an upgrade, for which foreign keys are turned off. */
+    private boolean isUpgrading;
+
     private @Nullable OwnTables tables;
     private @Nullable GuardedConnection command;
     private long position;
@@ -46,18 +65,29 @@ final class Writer implements AutoCloseable {
 
     private Writer(SQLiteConnection connection) throws SQLException {
         this.connection = connection;
+        TemporaryFolder.provide(connection);
+        if (Sql.number(connection, "PRAGMA page_count") == 0) {
+            // Only a file that is created so can give free pages back a few at a time.
+            Sql.run(connection, "PRAGMA auto_vacuum = INCREMENTAL");
+        }
         Sql.setJournalMode(connection, "wal");
-        Sql.texts(connection, "PRAGMA journal_size_limit = " + LOG_BYTES_KEPT);
+        Sql.texts(connection, "PRAGMA journal_size_limit = " + Housekeeping.LOG_BYTES_KEPT);
         this.position = OwnTables.position(connection);
         this.pagesMax = Sql.number(connection, "PRAGMA max_page_count");
         this.schema = new Schema(connection);
         this.deferredKeys = new DeferredKeys(connection);
-        this.savepoint = connection.prepareStatement("SAVEPOINT quorate_command");
-        this.flush = connection.prepareStatement("SAVEPOINT quorate_flush");
-        this.release = connection.prepareStatement("RELEASE quorate_command");
+        this.savepoint = connection.prepareStatement("SAVEPOINT " + COMMAND);
+        this.flush = connection.prepareStatement(FLUSH);
+        this.release = connection.prepareStatement("RELEASE " + COMMAND);
+        this.freePages = connection.prepareStatement("PRAGMA freelist_count");
+        this.allPages = connection.prepareStatement("PRAGMA page_count");
+        this.pageBytes = Sql.number(connection, "PRAGMA page_size");
+        this.enforcesKeys = Sql.number(connection, "PRAGMA foreign_keys") != 0;
+        this.rules = Rules.in(connection);
+        this.pages = countPages();
         connection.setAutoCommit(false);
         connection.addCommitListener(new RollbackListener());
-        connection.addUpdateListener((type, database, table, rowId) -> onRow(table, rowId));
+        connection.addUpdateListener((type, database, table, rowId) -> onRow(type, table, rowId));
         this.functions = new DeterministicFunctions(connection, schema, e -> command().fail(e));
     }
 
@@ -73,6 +103,25 @@ final class Writer implements AutoCloseable {
 
     long position() {
         return position;
+    }
+
+    Rules rules() {
+        return rules;
+    }
+
+    Housekeeping.Pages pages() {
+        return pages;
+    }
+
+    private Housekeeping.Pages countPages() throws SQLException {
+        try (ResultSet free = freePages.executeQuery();
+                ResultSet all = allPages.executeQuery()) {
+            return new Housekeeping.Pages(all.getLong(1), free.getLong(1), pageBytes);
+        }
+    }
+
+    boolean isUpgrading() {
+        return isUpgrading;
     }
 
     /** How long the open batch has run. */
@@ -105,17 +154,42 @@ final class Writer implements AutoCloseable {
         tables().setPosition(position);
         Sql.run(savepoint);
         functions.setTime(time);
+        if (rules.areCurrent()) {
+            schema.findExhaustedTables();
+        }
         schema.refresh();
-        command = new GuardedConnection(connection, schema::onStatement);
+        command = GuardedConnection.ofCommand(connection, rules, schema);
         return command.connection();
+    }
+
+    /**
+     * Runs an upgrade as the command that has begun, which is the only one of its batch.
+     *
+     * @throws SQLException for a rejection too; {@link #undoCommand} tells which it is
+     */
+    void upgrade(Upgrade upgrade) throws SQLException {
+        GuardedConnection running = command();
+        isUpgrading = true;
+        schema.invalidate();
+        try {
+            // SQLite ignores this pragma within a transaction. The commit stores nothing new.
+            Sql.run(connection, "COMMIT; PRAGMA foreign_keys = OFF; BEGIN; SAVEPOINT " + COMMAND);
+            if (upgrade instanceof Upgrade.Migrate order) {
+                new MigrationRun(order, connection, running.connection()).run(enforcesKeys);
+            } else {
+                Rules.makeCurrent(connection, ((Upgrade.ToCurrentRules) upgrade).zone());
+            }
+        } catch (SQLException e) {
+            running.classify(e);
+            throw e;
+        }
     }
 
     /** Keeps the command's changes, unless the result says why it must be undone. */
     Optional<SQLException> endCommand() throws SQLException {
         Optional<SQLException> rejection = command().finish();
         if (rejection.isEmpty() && schema.mayHaveVirtualTable()) {
-            // A search index keeps changes in memory until the next savepoint. If it cannot write
-            // them, this command must fail, and neither the next one nor the commit.
+            // If an index cannot, this command must fail, and neither the next one nor the commit.
             Sql.run(flush);
             rejection = command().finish();
         }
@@ -145,10 +219,12 @@ final class Writer implements AutoCloseable {
     boolean undoCommand() throws SQLException {
         command().finish();
         command = null;
+        if (!isBatchLost && schema.mayHaveNewVirtualTable()) {
+            Sql.run(connection, "ROLLBACK");
+            isBatchLost = true;
+        }
         boolean isLeft = !isBatchLost;
-        Sql.run(
-                connection,
-                isLeft ? "ROLLBACK TO quorate_command; RELEASE quorate_command" : "BEGIN");
+        Sql.run(connection, isLeft ? "ROLLBACK TO " + COMMAND + "; RELEASE " + COMMAND : "BEGIN");
         isBatchLost = false;
         return isLeft;
     }
@@ -158,7 +234,14 @@ final class Writer implements AutoCloseable {
         limitPages(PAGES_UNLIMITED);
         tables().write(sessionRows);
         tables().setPosition(next);
-        connection.commit();
+        pages = countPages();
+        if (isUpgrading) {
+            rules = Rules.in(connection);
+            Sql.run(connection, "COMMIT; PRAGMA foreign_keys = " + enforcesKeys + "; BEGIN");
+            isUpgrading = false;
+        } else {
+            connection.commit();
+        }
         position = next;
         batchBegan = OptionalLong.empty();
         limitPages(pagesMax);
@@ -187,8 +270,16 @@ final class Writer implements AutoCloseable {
         }
     }
 
-    private void onRow(String table, long rowId) {
-        if (rowId == Long.MAX_VALUE && command != null) {
+    private void onRow(SQLiteUpdateListener.Type type, String table, long rowId) {
+        if (command == null) {
+            return;
+        }
+        boolean isFreeing = rules.areCurrent() && type == SQLiteUpdateListener.Type.DELETE;
+        boolean mayBeRandom =
+                rules.areCurrent()
+                        && type == SQLiteUpdateListener.Type.INSERT
+                        && schema.isExhausted(table);
+        if ((rowId == Long.MAX_VALUE && !isFreeing) || mayBeRandom) {
             command.rejectLargestRowId(table);
         }
     }

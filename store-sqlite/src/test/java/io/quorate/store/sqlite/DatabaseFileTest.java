@@ -2,7 +2,10 @@ package io.quorate.store.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
 import io.quorate.api.StateSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -13,6 +16,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -130,6 +135,70 @@ class DatabaseFileTest {
             assertThatThrownBy(() -> snapshotOf(script))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("a.db");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ALTER TABLE t ADD COLUMN city TEXT AS (json_extract(x, '$.city'))",
+                "CREATE VIRTUAL TABLE f USING fts4 (x, content='t')"
+            })
+    void aValidDatabaseHasSnapshotsAndADigestWhateverItsCheckSays(String sql) throws Exception {
+        try (Script source =
+                        new Script(
+                                existing(
+                                        "a.db",
+                                        "CREATE TABLE t (x); INSERT INTO t VALUES (''), ('a b')"));
+                Script target = new Script(folder.resolve("b.db"))) {
+            assertThat(source.run(sql)).isEmpty();
+
+            target.restoreFrom(source);
+
+            assertThat(target.canonical()).isEqualTo(source.canonical());
+            assertThat(target.run("DELETE FROM t WHERE rowid = 2")).isEmpty();
+            assertThat(target.canonical()).isNotEqualTo(source.canonical());
+        }
+    }
+
+    @Test
+    void aQueryThatFindsDamageStopsTheReplicaEvenIfItCatchesTheException() throws Exception {
+        Path file = existing("a.db", "CREATE TABLE t (x); INSERT INTO t VALUES (1)");
+        try (RandomAccessFile pages = new RandomAccessFile(file.toFile(), "rw")) {
+            pages.seek(4096);
+            pages.write(new byte[100]);
+        }
+        List<ConsensusError> stops = new ArrayList<>();
+        try (Script script = new Script(file)) {
+            script.whenStoreIsDamaged(stops::add);
+
+            assertThatThrownBy(
+                            () ->
+                                    script.query(
+                                            db ->
+                                                    catchThrowable(
+                                                            () ->
+                                                                    Sql.number(
+                                                                            db,
+                                                                            "SELECT x FROM t"))))
+                    .isInstanceOf(ConsensusException.class)
+                    .hasMessageContaining("a.db is damaged");
+            assertThat(stops).singleElement().isInstanceOf(ConsensusError.StorageFailed.class);
+        }
+    }
+
+    @Test
+    void aSnapshotArrivesInTheTargetOfALink() throws Exception {
+        Path target = Files.createDirectory(folder.resolve("volume")).resolve("b.db");
+        Path link = Files.createSymbolicLink(folder.resolve("b.db"), folder.relativize(target));
+        try (Script source = new Script(existing("a.db", "CREATE TABLE t (x)"));
+                Script linked = new Script(link)) {
+            source.run("INSERT INTO t VALUES (4)");
+            linked.restoreFrom(source);
+        }
+        assertThat(link).isSymbolicLink();
+        try (Connection kept = connect(target)) {
+            assertThat(Sql.number(kept, "SELECT x FROM t")).isEqualTo(4);
         }
     }
 

@@ -1,20 +1,28 @@
 package io.quorate.store.sqlite;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
 import io.quorate.api.CanonicalState;
 import io.quorate.api.Codec;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.Decision;
 import io.quorate.api.GroupContext;
+import io.quorate.api.StateSnapshot;
 import io.quorate.api.TransactionalStateMachine;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -25,6 +33,12 @@ final class Script extends TransactionalStateMachine<String, String, Connection>
 
     static final Instant NOW = Instant.parse("2031-02-03T04:05:06.789Z");
 
+    /** The code of a command. */
+    interface Code {
+        Object run(Connection db) throws Exception;
+    }
+
+    private final List<Code> codes = new ArrayList<>();
     private long position;
 
     Script(Path file) throws IOException {
@@ -48,7 +62,10 @@ final class Script extends TransactionalStateMachine<String, String, Connection>
     }
 
     @Override
-    protected String execute(Connection db, String command) throws SQLException {
+    protected String execute(Connection db, String command) throws Exception {
+        if (command.startsWith("#")) {
+            return String.valueOf(codes.get(Integer.parseInt(command.substring(1))).run(db));
+        }
         String last = "";
         for (String line : command.split("\n", -1)) {
             try {
@@ -80,6 +97,55 @@ final class Script extends TransactionalStateMachine<String, String, Connection>
         } catch (CommandFailedException e) {
             return "rejected: " + e.getMessage();
         }
+    }
+
+    String call(Code code) {
+        codes.add(code);
+        return run("#" + (codes.size() - 1));
+    }
+
+    /** Applies the store's upgrades as a group does, and returns why any were rejected. */
+    String upgrade() {
+        StringBuilder rejections = new StringBuilder();
+        for (Bytes upgrade : storeUpgrades().pending()) {
+            rejections.append(upgrade(upgrade));
+        }
+        return rejections.toString();
+    }
+
+    String upgrade(Bytes upgrade) {
+        commit();
+        position++;
+        String rejection = applyStoreUpgrade(upgrade).orElse("");
+        commit();
+        return rejection;
+    }
+
+    /** With the current rules. */
+    static Script upgraded(SqliteStore store) {
+        Script script = new Script(store);
+        assertThat(script.upgrade()).isEmpty();
+        return script;
+    }
+
+    /** Runs SQL on a file, as an application does that has no store. */
+    static Path plain(Path file, String sql) throws SQLException {
+        try (Connection db = DriverManager.getConnection("jdbc:sqlite:" + file.toUri())) {
+            Sql.run(db, sql);
+        }
+        return file;
+    }
+
+    /** Loads a snapshot of another script. */
+    void restoreFrom(Script source) throws IOException {
+        commit();
+        source.commit();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (StateSnapshot snapshot = source.prepareSnapshot()) {
+            snapshot.writeTo(out);
+        }
+        position = source.position;
+        restore(position, new ByteArrayInputStream(out.toByteArray()));
     }
 
     void commit() {
