@@ -42,6 +42,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>store-rocksdb</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>store-sqlite</artifactId>
     </dependency>
     <dependency>

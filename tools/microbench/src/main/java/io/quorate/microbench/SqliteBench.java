@@ -1,16 +1,10 @@
 package io.quorate.microbench;
 
 import io.quorate.api.Codec;
-import io.quorate.api.Member;
-import io.quorate.api.Replica;
-import io.quorate.api.SubmitLimits;
 import io.quorate.api.TransactionalStateMachine;
-import io.quorate.api.TypedReplica;
 import io.quorate.api.support.OpenParts;
 import io.quorate.store.sqlite.SqliteStore;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -18,19 +12,11 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Fork;
@@ -58,8 +44,7 @@ public class SqliteBench {
     private static final String INSERT =
             "INSERT INTO users (email, profile) VALUES (?, zeroblob(200))";
     private static final int ROWS_PER_MEGABYTE = 3_700;
-    private static final int OUTSTANDING = 64;
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    
 
     /** The engine of three replicas, or "none" for one database. */
     @Param({"none", "raft", "paxos"})
@@ -120,53 +105,7 @@ public class SqliteBench {
     }
 
     private Writer replicated(Path file, Path folder) throws IOException, InterruptedException {
-        List<Member> members = onFreePorts();
-        List<Replica> replicas = new ArrayList<>();
-        List<TypedReplica<String, Long>> typed = new ArrayList<>();
-        for (Member member : members) {
-            Users users = new Users(Files.copy(file, folder.resolve(member.id() + ".db")));
-            opened.push(users);
-            Replica replica =
-                    Replica.builder(
-                                    member.id(),
-                                    members,
-                                    folder.resolve("log-" + member.id()),
-                                    users)
-                            .engine(engine)
-                            .transport("grpc", Map.of("insecure", "true"))
-                            .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE))
-                            .start();
-            opened.push(replica);
-            replicas.add(replica);
-            typed.add(replica.typed(users));
-        }
-        // The first command waits until the founders have compared and saved their data.
-        typed.forEach(each -> each.submit(newEmail()).toCompletableFuture().join());
-        TypedReplica<String, Long> leader =
-                typed.get(
-                        members.stream()
-                                .map(Member::id)
-                                .toList()
-                                .indexOf(replicas.get(0).awaitLeader(PATIENCE)));
-        Queue<CompletableFuture<Long>> outstanding = new ArrayDeque<>();
-        return email -> {
-            if (outstanding.size() == OUTSTANDING) {
-                outstanding.remove().join();
-            }
-            outstanding.add(leader.submit(email).toCompletableFuture());
-        };
-    }
-
-    private static List<Member> onFreePorts() throws IOException {
-        InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
-        try (ServerSocket first = new ServerSocket(0, 1, loopback);
-                ServerSocket second = new ServerSocket(0, 1, loopback);
-                ServerSocket third = new ServerSocket(0, 1, loopback)) {
-            return Member.voters(
-                    Stream.of(first, second, third)
-                            .map(socket -> "127.0.0.1:" + socket.getLocalPort())
-                            .toArray(String[]::new));
-        }
+        return new DiskReplicas<>(engine, folder, id -> new Users(Files.copy(file, folder.resolve(id + ".db"))), opened)::submit;
     }
 
     private static final class Users extends TransactionalStateMachine<String, Long, Connection> {
@@ -183,12 +122,8 @@ public class SqliteBench {
 
     @Benchmark
     public void insert() throws SQLException {
-        Objects.requireNonNull(writer).insert(newEmail());
-    }
-
-    private static String newEmail() {
-        return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
-    }
+        Objects.requireNonNull(writer).insert(DiskReplicas.newEmail());
+ }
 
     @TearDown
     public void close() {
