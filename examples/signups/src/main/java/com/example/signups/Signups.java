@@ -12,7 +12,11 @@ import java.sql.SQLException;
 class Signups extends TransactionalStateMachine<String, Long, Connection> {
 
     Signups(Path file) throws IOException {
-        super(SqliteStore.open(file), Codec.STRING, Codec.LONG);
+        this(SqliteStore.open(file));
+    }
+
+    Signups(SqliteStore store) {
+        super(store, Codec.STRING, Codec.LONG);
     }
 
     @Override

@@ -1,45 +1,32 @@
 package com.example.signups;
 
+import io.quorate.store.sqlite.Migrations;
+import io.quorate.store.sqlite.SqliteStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /** The second version of {@link Signups}, which also stores each user's domain. */
 final class SignupsWithDomains extends Signups {
 
-    static final String MIGRATE = "migrate to version 2";
+    final SqliteStore store;
 
     SignupsWithDomains(Path file) throws IOException {
-        super(file);
+        this(SqliteStore.open(file, Migrations.onClassPath("db/migration").withBaseline("1")));
+    }
+
+    private SignupsWithDomains(SqliteStore store) {
+        super(store);
+        this.store = store;
     }
 
     @Override
-    public int stateMachineVersion() {
-        return 2;
-    }
-
-    @Override
-    protected int versionRequiredBy(String command) {
-        return command.equals(MIGRATE) ? 2 : 0;
-    }
-
-    @Override
-    protected Long execute(Connection db, String command) throws SQLException {
-        Statement sql = db.createStatement();
-        boolean isMigrated = sql.executeQuery("PRAGMA user_version").getInt(1) == 2;
-        if (command.equals(MIGRATE)) {
-            if (!isMigrated) {
-                sql.execute("ALTER TABLE users ADD COLUMN domain TEXT");
-                sql.execute("PRAGMA user_version = 2");
-            }
-            return 0L;
-        }
-        long id = super.execute(db, command);
-        if (isMigrated) {
+    protected Long execute(Connection db, String email) throws SQLException {
+        long id = super.execute(db, email);
+        if (Migrations.hasRun(db, "2")) {
             var update = db.prepareStatement("UPDATE users SET domain = ? WHERE id = ?");
-            update.setString(1, command.substring(command.indexOf('@') + 1));
+            update.setString(1, email.substring(email.indexOf('@') + 1));
             update.setLong(2, id);
             update.execute();
         }

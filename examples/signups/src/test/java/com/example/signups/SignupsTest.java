@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.quorate.api.CommandFailedException;
-import io.quorate.api.ConsensusError;
-import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
@@ -116,22 +114,13 @@ class SignupsTest {
     void theSchemaChangesOnceAllReplicasAreUpgraded() throws Exception {
         growToThree();
         for (int id = 1; id <= 3; id++) {
-            if (id == 2) {
-                Throwable early =
-                        assertThrows(
-                                CompletionException.class,
-                                () -> submit(1, SignupsWithDomains.MIGRATE));
-                assertInstanceOf(
-                        ConsensusError.VersionLacking.class,
-                        ((ConsensusException) early.getCause()).error());
-            }
-            stop(id);
-            start(id, members, new SignupsWithDomains(file(id)));
             submit(id, id + "@example.com");
-        }
+ stop(id);
+ start(id, members, new SignupsWithDomains(file(id)));
+            }
 
-        submit(3, SignupsWithDomains.MIGRATE);
-        submit(1, SignupsWithDomains.MIGRATE);
+        SignupsWithDomains last = (SignupsWithDomains) nodes.get(3).signups;
+        last.store.migrated().toCompletableFuture().join();
         submit(1, "last@example.org");
 
         Signups second = nodes.get(2).signups;
