@@ -227,7 +227,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
+          <protoc>${protobuf.version}</protoc>
           <importPaths>
             <importPath>${project.basedir}/../admin-protocol/src/main/protobuf</importPath>
           </importPaths>

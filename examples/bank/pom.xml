@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.2.0</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
 
@@ -14,6 +14,7 @@
 
   <properties>
     <quorate.version>0.6.0</quorate.version>
+    <java.version>25</java.version>
   </properties>
 
   <dependencyManagement>

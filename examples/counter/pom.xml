@@ -7,8 +7,7 @@
 
   <properties>
     <quorate.version>0.6.0</quorate.version>
-    <maven.compiler.source>17</maven.compiler.source>
-    <maven.compiler.target>17</maven.compiler.target>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -71,7 +70,7 @@
       <plugin>
         <!-- The Surefire that Maven 3.8 takes by itself runs none of these tests, and says nothing. -->
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
       </plugin>
     </plugins>
   </build>

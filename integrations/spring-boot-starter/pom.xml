@@ -161,7 +161,7 @@
     <!-- The oldest line that the starter supports. -->
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring.version>6.2.19</spring.version>
-    <spring-boot-health.version>4.0.10</spring-boot-health.version>
+    <spring-boot-health.version>4.0.11</spring-boot-health.version>
     <jackson-annotations.version>2.21</jackson-annotations.version>
     <test.forks>1</test.forks>
   </properties>
