@@ -35,13 +35,12 @@ final class BoundedClose {
             closed =
                     CompletableFuture.runAsync(close, BackgroundTasks.named("close"))
                             .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                            .handle(
-                                    (done, failure) -> {
-                                        if (failure != null) {
-                                            onFailure.accept(failure);
-                                        }
-                                        return failure == null;
-                                    });
+                            .handle((done, failure) -> {
+                                if (failure != null) {
+                                    onFailure.accept(failure);
+                                }
+                                return failure == null;
+                            });
         }
         return closed;
     }

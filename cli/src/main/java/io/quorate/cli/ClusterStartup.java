@@ -183,10 +183,9 @@ final class ClusterStartup {
 
     private boolean waitsToFound(StatusReply reply) {
         return reply.getLinksList().stream()
-                        .allMatch(
-                                link ->
-                                        link.getConnected()
-                                                || failed.containsKey(NodeId.of(link.getNode())))
+                        .allMatch(link ->
+                                link.getConnected()
+                                        || failed.containsKey(NodeId.of(link.getNode())))
                 && reply.getConcernsList().stream()
                         .anyMatch(concern -> concern.getKind().equals(ConcernKind.FOUNDING.word()));
     }

@@ -168,10 +168,9 @@ final class DownCommand extends JsonCommand {
         Set<NodeId> nodes = cluster.endpoints().keySet();
         return Deadline.after(ELECTION)
                 .poll(PAUSE_MILLIS, () -> nodes.stream().filter(cluster::leads).findFirst())
-                .orElseThrow(
-                        () ->
-                                new IllegalStateException(
-                                        "no node leads now; name the node by its number"));
+                .orElseThrow(() ->
+                        new IllegalStateException(
+                                "no node leads now; name the node by its number"));
     }
 
     /** Puts the leader last, so that stopping the nodes in order causes no needless election. */

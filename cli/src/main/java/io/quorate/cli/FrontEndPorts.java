@@ -45,13 +45,12 @@ final class FrontEndPorts {
     /** The first node's port for each protocol to serve. A negative port disables a protocol. */
     Map<String, Integer> given() {
         Map<String, Integer> ports = new TreeMap<>();
-        options.forEach(
-                (protocol, option) -> {
-                    Integer port = option.getValue();
-                    if (port != null && port >= 0) {
-                        ports.put(protocol, port);
-                    }
-                });
+        options.forEach((protocol, option) -> {
+            Integer port = option.getValue();
+            if (port != null && port >= 0) {
+                ports.put(protocol, port);
+            }
+        });
         return ports;
     }
 }

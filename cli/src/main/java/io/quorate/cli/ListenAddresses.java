@@ -111,11 +111,10 @@ final class ListenAddresses {
             HostPort.findLenient(address).ifPresent(addresses::add);
         }
         forPeers(config)
-                .ifPresent(
-                        main -> {
-                            addresses.add(main);
-                            TransportChangeConfig.secondPort(config).ifPresent(addresses::add);
-                        });
+                .ifPresent(main -> {
+                    addresses.add(main);
+                    TransportChangeConfig.secondPort(config).ifPresent(addresses::add);
+                });
         return addresses;
     }
 

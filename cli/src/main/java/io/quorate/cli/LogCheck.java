@@ -125,12 +125,11 @@ record LogCheck(Path directory, int records, boolean isTrial) {
             }
         }
         StorageReport report = readShared(trial.logFolder(), pending);
-        pending.forEach(
-                each ->
-                        findings.putIfAbsent(
-                                each.replica().name(),
-                                new LogFinding.Sound(
-                                        LogListing.of(report, each.engines(), each.contents()))));
+        pending.forEach(each ->
+                findings.putIfAbsent(
+                        each.replica().name(),
+                        new LogFinding.Sound(
+                                LogListing.of(report, each.engines(), each.contents()))));
         return findings;
     }
 

@@ -51,10 +51,9 @@ record LogListing(StorageReport report, LogContents contents) {
         for (StorageReport.GroupReport group : report.groups()) {
             String snapshot =
                     group.snapshot()
-                            .map(
-                                    found ->
-                                            "snapshot at position %s of %s bytes"
-                                                    .formatted(found.position(), found.size()))
+                            .map(found ->
+                                    "snapshot at position %s of %s bytes"
+                                            .formatted(found.position(), found.size()))
                             .orElse("no snapshot");
             out.printf(
                     "group %s: records %s to %s, %s, %s%n",

@@ -145,19 +145,16 @@ final class NewClusterOptions {
      */
     private void warnAboutVariables(Map<String, String> environment) {
         requested()
-                .forEach(
-                        (key, value) -> {
-                            String variable = ConfigReader.environmentName(key);
-                            String other = environment.get(variable);
-                            if (value != null
-                                    && other != null
-                                    && !spelled(key, other).equals(value)) {
-                                Warning.print(
-                                        command.commandLine().getErr(),
-                                        "%s is '%s', not '%s', as long as %s is set"
-                                                .formatted(key, other, value, variable));
-                            }
-                        });
+                .forEach((key, value) -> {
+                    String variable = ConfigReader.environmentName(key);
+                    String other = environment.get(variable);
+                    if (value != null && other != null && !spelled(key, other).equals(value)) {
+                        Warning.print(
+                                command.commandLine().getErr(),
+                                "%s is '%s', not '%s', as long as %s is set"
+                                        .formatted(key, other, value, variable));
+                    }
+                });
     }
 
     private static String spelled(String key, String value) {
@@ -213,10 +210,8 @@ final class NewClusterOptions {
      */
     void requireSame(ClusterFolder folder, Config config) {
         requested()
-                .forEach(
-                        (key, value) ->
-                                requireSame(
-                                        folder, key, value, config.values().getOrDefault(key, "")));
+                .forEach((key, value) ->
+                        requireSame(folder, key, value, config.values().getOrDefault(key, "")));
         if (nodes != null && nodes != config.members().size()) {
             throw new UsageException(
                     "%1$s holds a cluster already, and the number of nodes is '%2$s' there, not '%3$s'; to change it while it runs: quorate cluster resize %3$s --dir %4$s"

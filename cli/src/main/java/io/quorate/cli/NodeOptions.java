@@ -169,12 +169,11 @@ final class NodeOptions {
     /** Where a node's files are by the config file alone. */
     Optional<Path> folderByFile(NodeId self) {
         return file().filter(Files::isRegularFile)
-                .map(
-                        path ->
-                                new ConfigReader()
-                                        .readFile(path, System.getenv())
-                                        .values()
-                                        .get("server.data_dir"))
+                .map(path ->
+                        new ConfigReader()
+                                .readFile(path, System.getenv())
+                                .values()
+                                .get("server.data_dir"))
                 .map(data -> Path.of(data, "node-" + self));
     }
 
@@ -191,11 +190,8 @@ final class NodeOptions {
         if (node != null && node.isBlank()) {
             throw new UsageException("--node has no number; is a variable empty?");
         }
-        return UsageException.ifInvalid(
-                () ->
-                        number.isEmpty()
-                                ? Optional.empty()
-                                : Optional.of(config.numbers().node(number)));
+        return UsageException.ifInvalid(() ->
+                number.isEmpty() ? Optional.empty() : Optional.of(config.numbers().node(number)));
     }
 
     /** The listen address for {@code --port}; empty if the config already has this port. */

@@ -146,10 +146,9 @@ final class TrainingRun {
         for (Config.MemberConfig member : config.members()) {
             Map<String, String> own = new TreeMap<>(member.furtherAddresses());
             own.put(ClientProtocols.MAIN, member.clientAddress());
-            own.forEach(
-                    (protocol, address) ->
-                            all.computeIfAbsent(protocol, absent -> new ArrayList<>())
-                                    .add(HostPort.parse(address)));
+            own.forEach((protocol, address) ->
+                    all.computeIfAbsent(protocol, absent -> new ArrayList<>())
+                            .add(HostPort.parse(address)));
         }
         return all;
     }

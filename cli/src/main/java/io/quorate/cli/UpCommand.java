@@ -239,15 +239,14 @@ final class UpCommand extends JsonCommand {
 
     private Json toJson(LocalCluster cluster, NodeId leader) {
         List<Json> rows = new ArrayList<>();
-        running.forEach(
-                (node, process) ->
-                        rows.add(
-                                new Json()
-                                        .put("node", node.value())
-                                        .put("process", process.pid())
-                                        .put("endpoint", cluster.endpoint(node))
-                                        .put("log", cluster.folder().log(node))
-                                        .put("state", state(node))));
+        running.forEach((node, process) ->
+                rows.add(
+                        new Json()
+                                .put("node", node.value())
+                                .put("process", process.pid())
+                                .put("endpoint", cluster.endpoint(node))
+                                .put("log", cluster.folder().log(node))
+                                .put("state", state(node))));
         return new Json()
                 .put("cluster", cluster.name())
                 .put("folder", cluster.folder().path())
@@ -258,11 +257,10 @@ final class UpCommand extends JsonCommand {
 
     private void print(LocalCluster cluster, NodeId leader) {
         Table table = new Table("node", "process", "endpoint", "state");
-        running.forEach(
-                (node, process) -> {
-                    String state = state(node) + (node.equals(leader) ? ", leads" : "");
-                    table.row(node, process.pid(), cluster.endpoint(node), state);
-                });
+        running.forEach((node, process) -> {
+            String state = state(node) + (node.equals(leader) ? ", leads" : "");
+            table.row(node, process.pid(), cluster.endpoint(node), state);
+        });
         table.print(out());
         out().println("endpoints: " + String.join(",", cluster.endpoints().values()));
         otherEndpoints(cluster.config())

@@ -151,25 +151,22 @@ final class WalCommand extends JsonCommand {
     /** Lists the files of each log once. The word "sound" appears only if it holds for all. */
     private void print(Map<String, LogFinding> findings, LogCheck check) {
         Set<UUID> listed = new HashSet<>();
-        findings.forEach(
-                (name, finding) -> {
-                    out().print(
-                                    name.equals(LogCheck.SHARED)
-                                            ? "further namespaces: "
-                                            : "namespace " + name + ": ");
-                    if (!(finding instanceof LogFinding.Sound sound)) {
-                        out().println(finding.text());
-                    } else if (check.isTrial()) {
-                        out().println(sound.listing().size());
-                    } else if (listed.add(sound.listing().report().incarnation())) {
-                        sound.listing().print(out());
-                    } else {
-                        out().println(
-                                        "in the same files, engine "
-                                                + sound.listing().report().engine());
-                        sound.listing().printGroups(out());
-                    }
-                });
+        findings.forEach((name, finding) -> {
+            out().print(
+                            name.equals(LogCheck.SHARED)
+                                    ? "further namespaces: "
+                                    : "namespace " + name + ": ");
+            if (!(finding instanceof LogFinding.Sound sound)) {
+                out().println(finding.text());
+            } else if (check.isTrial()) {
+                out().println(sound.listing().size());
+            } else if (listed.add(sound.listing().report().incarnation())) {
+                sound.listing().print(out());
+            } else {
+                out().println("in the same files, engine " + sound.listing().report().engine());
+                sound.listing().printGroups(out());
+            }
+        });
         if (check.isTrial()
                 && findings.values().stream().allMatch(LogFinding.Sound.class::isInstance)) {
             out().println("sound: " + Amount.of(findings.size(), "namespaces"));

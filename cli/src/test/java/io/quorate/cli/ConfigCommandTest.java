@@ -111,10 +111,9 @@ class ConfigCommandTest {
         assertThat(result.lines()).hasSize(1);
         assertThat((List<?>) result.json().get("mistakes"))
                 .hasSize(5)
-                .allSatisfy(
-                        mistake ->
-                                assertThat(((Map<?, ?>) mistake).keySet().toString())
-                                        .isEqualTo("[where, key, problem]"));
+                .allSatisfy(mistake ->
+                        assertThat(((Map<?, ?>) mistake).keySet().toString())
+                                .isEqualTo("[where, key, problem]"));
     }
 
     @Test
@@ -204,12 +203,11 @@ class ConfigCommandTest {
         assertThat(result.lines()).hasSize(1);
         assertThat((List<?>) result.json().get("keys"))
                 .singleElement()
-                .satisfies(
-                        key -> {
-                            Map<?, ?> fields = (Map<?, ?>) key;
-                            assertThat(fields.get("environment")).isEqualTo("QUORATE_LOG_LEVEL");
-                            assertThat(fields.get("choices"))
-                                    .isEqualTo(List.of("error", "warn", "info", "debug"));
-                        });
+                .satisfies(key -> {
+                    Map<?, ?> fields = (Map<?, ?>) key;
+                    assertThat(fields.get("environment")).isEqualTo("QUORATE_LOG_LEVEL");
+                    assertThat(fields.get("choices"))
+                            .isEqualTo(List.of("error", "warn", "info", "debug"));
+                });
     }
 }

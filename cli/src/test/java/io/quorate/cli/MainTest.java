@@ -36,12 +36,11 @@ class MainTest {
             CommandLine command, List<String> words, List<List<String>> commands) {
         commands.add(words);
         command.getSubcommands()
-                .forEach(
-                        (name, subcommand) -> {
-                            List<String> more = new ArrayList<>(words);
-                            more.add(name);
-                            collect(subcommand, more, commands);
-                        });
+                .forEach((name, subcommand) -> {
+                    List<String> more = new ArrayList<>(words);
+                    more.add(name);
+                    collect(subcommand, more, commands);
+                });
     }
 
     @ParameterizedTest
@@ -62,10 +61,9 @@ class MainTest {
     void hintsNameEveryCommandAsTheUserTypesIt() {
         assertThat(commands().filter(words -> words.size() == 1).map(words -> words.get(0)))
                 .contains("tls", "migrate")
-                .allSatisfy(
-                        name ->
-                                assertThat(TypedName.in("run 'quorate " + name + "'", "./quorate"))
-                                        .isEqualTo("run './quorate " + name + "'"));
+                .allSatisfy(name ->
+                        assertThat(TypedName.in("run 'quorate " + name + "'", "./quorate"))
+                                .isEqualTo("run './quorate " + name + "'"));
     }
 
     @Test
@@ -155,10 +153,8 @@ class MainTest {
     void shellsGetAScriptWithAllCommands() {
         assertThat(Cli.run("completion", "bash").out()).contains("complete", "transfer-leader");
         assertThat(Cli.run("completion", "fish").lines())
-                .anyMatch(
-                        line ->
-                                line.matches(
-                                        "complete -c quorate -n '.*' -f -a transfer-leader .*"));
+                .anyMatch(line ->
+                        line.matches("complete -c quorate -n '.*' -f -a transfer-leader .*"));
         assertThat(Cli.run("completion", "--help").out())
                 .as("for bash 3.2")
                 .contains("eval \"$(quorate completion bash)\"");

@@ -60,11 +60,10 @@ class ServeCommandTest {
         assertThat(logOfOneWrite(1, "--set=log.level=error")).isEmpty();
         assertThat(logOfOneWrite(2, "--set=log.format=json"))
                 .isNotEmpty()
-                .allSatisfy(
-                        line ->
-                                assertThat(JsonText.object(line))
-                                        .containsEntry("level", "INFO")
-                                        .containsKey("formattedMessage"));
+                .allSatisfy(line ->
+                        assertThat(JsonText.object(line))
+                                .containsEntry("level", "INFO")
+                                .containsKey("formattedMessage"));
     }
 
     /** Starts a node, writes this version, terminates the node, and returns its log. */

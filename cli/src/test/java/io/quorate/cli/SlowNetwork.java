@@ -20,10 +20,9 @@ public record SlowNetwork(long millis) implements OtherNetwork.Calls {
                         Math.min(needed, timeoutNanos), TimeUnit.NANOSECONDS);
         KvFailure tooLate = KvFailure.silence(KvErrorCode.DEADLINE_EXCEEDED, "slow", false);
         return CompletableFuture.supplyAsync(() -> timeoutNanos >= needed, late)
-                .thenCompose(
-                        isInTime ->
-                                isInTime
-                                        ? node.call(method, request, timeoutNanos)
-                                        : CompletableFuture.failedFuture(tooLate));
+                .thenCompose(isInTime ->
+                        isInTime
+                                ? node.call(method, request, timeoutNanos)
+                                : CompletableFuture.failedFuture(tooLate));
     }
 }

@@ -47,13 +47,13 @@ class TypedArgumentsTest {
                 Files.writeString(
                         folder.resolve("quorate.toml"),
                         """
-                consensus.engine = "RAFT"
-                server.data_dir = "${UNSET_FOLDER:-state}/q"
-                server.zone = "$${literal}"
-                [[cluster.members]]
-                id = "${UNSET_ID:-1}"
-                address = "${UNSET_HOST:-localhost}:7379"
-                """);
+                        consensus.engine = "RAFT"
+                        server.data_dir = "${UNSET_FOLDER:-state}/q"
+                        server.zone = "$${literal}"
+                        [[cluster.members]]
+                        id = "${UNSET_ID:-1}"
+                        address = "${UNSET_HOST:-localhost}:7379"
+                        """);
 
         assertThat(Cli.run("config", "check", file.toString(), "--convert").lines())
                 .contains(

@@ -194,38 +194,30 @@ public final class ClusterChoice implements Supplier<String> {
         String expected = get();
         long sentNanos = nanoTime.getAsLong();
         CompletableFuture<A> sent = attempt.apply(timeoutNanos);
-        result.whenComplete(
-                (reply, thrown) -> {
-                    if (!sent.isDone()) {
-                        sent.cancel(false);
-                    }
-                });
-        sent.whenComplete(
-                (reply, thrown) -> {
-                    if (thrown == null) {
-                        if (isAboutData) {
-                            servedNanos = sentNanos;
-                            servedAt = endpoint;
-                        }
-                        passedOver.onServed(endpoint);
-                        result.complete(reply);
-                    } else if (!result.isDone()) {
-                        Runnable repeat =
-                                () -> {
-                                    long left = timeoutNanos - (nanoTime.getAsLong() - sentNanos);
-                                    if (!result.isDone()) {
-                                        send(
-                                                endpoint,
-                                                isAboutData,
-                                                Math.max(1, left),
-                                                attempt,
-                                                result);
-                                    }
-                                };
-                        onFailure(
-                                endpoint, expected, thrown, repeat, result::completeExceptionally);
-                    }
-                });
+        result.whenComplete((reply, thrown) -> {
+            if (!sent.isDone()) {
+                sent.cancel(false);
+            }
+        });
+        sent.whenComplete((reply, thrown) -> {
+            if (thrown == null) {
+                if (isAboutData) {
+                    servedNanos = sentNanos;
+                    servedAt = endpoint;
+                }
+                passedOver.onServed(endpoint);
+                result.complete(reply);
+            } else if (!result.isDone()) {
+                Runnable repeat =
+                        () -> {
+                            long left = timeoutNanos - (nanoTime.getAsLong() - sentNanos);
+                            if (!result.isDone()) {
+                                send(endpoint, isAboutData, Math.max(1, left), attempt, result);
+                            }
+                        };
+                onFailure(endpoint, expected, thrown, repeat, result::completeExceptionally);
+            }
+        });
     }
 
     /** Records a reply of a stream. It may have waited in a buffer, so it tells no time. */
@@ -255,14 +247,13 @@ public final class ClusterChoice implements Supplier<String> {
             return;
         }
         reconsider(endpoint, expected, found)
-                .whenComplete(
-                        (done, never) -> {
-                            if (!get().equals(expected) && hasName(found)) {
-                                repeat.run();
-                            } else {
-                                fail.accept(protocol.reworded(failure, passOver(endpoint, found)));
-                            }
-                        });
+                .whenComplete((done, never) -> {
+                    if (!get().equals(expected) && hasName(found)) {
+                        repeat.run();
+                    } else {
+                        fail.accept(protocol.reworded(failure, passOver(endpoint, found)));
+                    }
+                });
     }
 
     /** Records an endpoint of another cluster, and returns what to tell the user. */
@@ -343,12 +334,11 @@ public final class ClusterChoice implements Supplier<String> {
         kin.add(winner.get().history());
         kin.add(ClusterIdentity.originNamed(winner.get().name()));
         chosen = new Chosen(winner.get(), winner.get().key(), servedNanos, kin);
-        answers.forEach(
-                (endpoint, found) -> {
-                    // Another ID may be one of the same history, which only its node can tell.
-                    if (!found.name().equals(winner.get().name())) {
-                        passOver(endpoint, found);
-                    }
-                });
+        answers.forEach((endpoint, found) -> {
+            // Another ID may be one of the same history, which only its node can tell.
+            if (!found.name().equals(winner.get().name())) {
+                passOver(endpoint, found);
+            }
+        });
     }
 }

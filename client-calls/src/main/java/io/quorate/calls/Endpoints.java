@@ -23,12 +23,11 @@ public final class Endpoints {
     public static HostPort parse(String text) {
         HostPort endpoint =
                 HostPort.findLenient(text)
-                        .orElseThrow(
-                                () ->
-                                        new IllegalArgumentException(
-                                                "endpoint '"
-                                                        + text
-                                                        + "' is not host:port, such as localhost:50051"));
+                        .orElseThrow(() ->
+                                new IllegalArgumentException(
+                                        "endpoint '"
+                                                + text
+                                                + "' is not host:port, such as localhost:50051"));
         if (!isCallable(endpoint)) {
             throw new IllegalArgumentException(
                     "endpoint '"

@@ -35,12 +35,11 @@ public final class Nodes<N extends Node> implements AutoCloseable {
 
     /** Closes and forgets the nodes whose endpoints are not needed any more. */
     public void retain(Predicate<String> isNeeded) {
-        nodes.forEach(
-                (endpoint, node) -> {
-                    if (!isNeeded.test(endpoint) && nodes.remove(endpoint, node)) {
-                        node.close();
-                    }
-                });
+        nodes.forEach((endpoint, node) -> {
+            if (!isNeeded.test(endpoint) && nodes.remove(endpoint, node)) {
+                node.close();
+            }
+        });
     }
 
     /** Closes all nodes, without waiting for them. */

@@ -107,19 +107,18 @@ public final class RetryingCall<N extends Node, A> {
             // The write may wait in the connection, which drops it if it is cancelled.
             result.whenComplete((reply, failure) -> sent.cancel(false));
         }
-        sent.whenComplete(
-                (reply, failure) -> {
-                    if (failure == null) {
-                        node.onResponse();
-                        result.complete(reply);
-                    } else if (sent.isCancelled() && result.isDone()) {
-                        onCancelled(route, node);
-                    } else {
-                        Failure known = request.failureOf(failure);
-                        recordHealth(route, node, known);
-                        onFailure(route, judge(route, request.explain(route.endpoint(), known)));
-                    }
-                });
+        sent.whenComplete((reply, failure) -> {
+            if (failure == null) {
+                node.onResponse();
+                result.complete(reply);
+            } else if (sent.isCancelled() && result.isDone()) {
+                onCancelled(route, node);
+            } else {
+                Failure known = request.failureOf(failure);
+                recordHealth(route, node, known);
+                onFailure(route, judge(route, request.explain(route.endpoint(), known)));
+            }
+        });
     }
 
     /**
@@ -227,14 +226,13 @@ public final class RetryingCall<N extends Node, A> {
         } else {
             pauses++;
             client.pause(delayMillis)
-                    .whenComplete(
-                            (elapsed, closed) -> {
-                                if (closed == null) {
-                                    retry(next, error);
-                                } else {
-                                    fail(null);
-                                }
-                            });
+                    .whenComplete((elapsed, closed) -> {
+                        if (closed == null) {
+                            retry(next, error);
+                        } else {
+                            fail(null);
+                        }
+                    });
         }
     }
 

@@ -115,15 +115,12 @@ final class Survey {
         onEnded(first, found, null, count);
         for (String endpoint : others) {
             protocol.probe(endpoint, question)
-                    .whenComplete(
-                            (reply, thrown) ->
-                                    onEnded(
-                                            endpoint,
-                                            thrown == null
-                                                    ? null
-                                                    : protocol.failureOf(thrown).cluster(),
-                                            reply,
-                                            count));
+                    .whenComplete((reply, thrown) ->
+                            onEnded(
+                                    endpoint,
+                                    thrown == null ? null : protocol.failureOf(thrown).cluster(),
+                                    reply,
+                                    count));
         }
         return result;
     }

@@ -106,11 +106,10 @@ public final class ApplicationCode {
     }
 
     public void runIo(IoRunnable code) throws IOException {
-        getIo(
-                () -> {
-                    code.run();
-                    return true;
-                });
+        getIo(() -> {
+            code.run();
+            return true;
+        });
     }
 
     public <T> T getIo(IoSupplier<T> code) throws IOException {

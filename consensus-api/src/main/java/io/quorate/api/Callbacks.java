@@ -53,17 +53,16 @@ public interface Callbacks {
             if (inner.isDone()) {
                 return inner;
             }
-            inner.whenComplete(
-                    (value, failure) ->
-                            run(
-                                    () -> {
-                                        if (failure == null) {
-                                            outer.complete(value);
-                                        } else {
-                                            outer.completeExceptionally(failure);
-                                        }
-                                    },
-                                    sizeOf(value)));
+            inner.whenComplete((value, failure) ->
+                    run(
+                            () -> {
+                                if (failure == null) {
+                                    outer.complete(value);
+                                } else {
+                                    outer.completeExceptionally(failure);
+                                }
+                            },
+                            sizeOf(value)));
             outer.whenComplete((value, failure) -> inner.cancel(false));
             return outer;
         }

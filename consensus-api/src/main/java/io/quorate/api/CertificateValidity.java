@@ -50,11 +50,10 @@ public record CertificateValidity(
         boolean anyValid = authorities.stream().anyMatch(each -> end(each).isAfter(now));
         return authorities.stream()
                 .filter(each -> authorities.stream().noneMatch(other -> renews(other, each)))
-                .filter(
-                        each ->
-                                !anyValid
-                                        || end(each).isAfter(now)
-                                        || chain.stream().anyMatch(own -> signs(each, own)))
+                .filter(each ->
+                        !anyValid
+                                || end(each).isAfter(now)
+                                || chain.stream().anyMatch(own -> signs(each, own)))
                 .map(each -> of(file, true, each))
                 .toList();
     }

@@ -29,13 +29,12 @@ public sealed interface ConsensusError {
     record NotLeader(Optional<Member> leader) implements ConsensusError {
         @Override
         public String message() {
-            return leader.map(
-                            m ->
-                                    "this node does not lead; node "
-                                            + m.id()
-                                            + " at "
-                                            + m.address()
-                                            + " is believed to")
+            return leader.map(m ->
+                            "this node does not lead; node "
+                                    + m.id()
+                                    + " at "
+                                    + m.address()
+                                    + " is believed to")
                     .orElse("this node does not lead, and knows of no leader");
         }
     }

@@ -102,14 +102,10 @@ public final class Election implements AutoCloseable {
      */
     public CompletionStage<Void> ended() {
         return loop.ended()
-                .thenCompose(
-                        done ->
-                                replica.failure()
-                                        .map(
-                                                why ->
-                                                        CompletableFuture.<Void>failedStage(
-                                                                why.asException()))
-                                        .orElseGet(() -> CompletableFuture.completedStage(null)));
+                .thenCompose(done ->
+                        replica.failure()
+                                .map(why -> CompletableFuture.<Void>failedStage(why.asException()))
+                                .orElseGet(() -> CompletableFuture.completedStage(null)));
     }
 
     /** The replica, for its status, its metrics and its members. */

@@ -22,14 +22,13 @@ record PendingQuery<T>(
 
     /** Takes that news from a stage. */
     void follow(CompletionStage<ReadResult> readiness) {
-        readiness.whenComplete(
-                (ready, failure) -> {
-                    if (failure == null) {
-                        accept(ready);
-                    } else {
-                        target.execute(() -> FutureFailure.fail(result, failure));
-                    }
-                });
+        readiness.whenComplete((ready, failure) -> {
+            if (failure == null) {
+                accept(ready);
+            } else {
+                target.execute(() -> FutureFailure.fail(result, failure));
+            }
+        });
     }
 
     /** Runs the query if the state is ready, and its caller still waits. Call it as a callback. */
@@ -87,10 +86,9 @@ record PendingQuery<T>(
 
     private void then(CompletionStage<T> step, Consumer<T> next) {
         step.thenAccept(next)
-                .exceptionally(
-                        failure -> {
-                            FutureFailure.fail(result, failure);
-                            return null;
-                        });
+                .exceptionally(failure -> {
+                    FutureFailure.fail(result, failure);
+                    return null;
+                });
     }
 }

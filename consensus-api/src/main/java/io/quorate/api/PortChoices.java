@@ -28,25 +28,23 @@ final class PortChoices {
         if (byProvider.isEmpty()) {
             return Optional.empty();
         }
-        return OpenParts.open(
-                parts -> {
-                    List<AdminPortProvider.Port> ports = new ArrayList<>();
-                    byProvider.forEach(
-                            (name, choice) -> {
-                                AdminPortProvider provider = AdminPortProvider.named(name);
-                                AdminPortProvider.Plan plan =
-                                        new AdminPortProvider.Plan(
-                                                self,
-                                                choice.address,
-                                                Settings.of(provider, choice.settings),
-                                                transport.name(),
-                                                storage.name(),
-                                                folder,
-                                                limits.commandBytesMax());
-                                ports.add(parts.add(provider.open(plan)));
-                            });
-                    return Optional.of(new Ports(ports, parts));
-                });
+        return OpenParts.open(parts -> {
+            List<AdminPortProvider.Port> ports = new ArrayList<>();
+            byProvider.forEach((name, choice) -> {
+                AdminPortProvider provider = AdminPortProvider.named(name);
+                AdminPortProvider.Plan plan =
+                        new AdminPortProvider.Plan(
+                                self,
+                                choice.address,
+                                Settings.of(provider, choice.settings),
+                                transport.name(),
+                                storage.name(),
+                                folder,
+                                limits.commandBytesMax());
+                ports.add(parts.add(provider.open(plan)));
+            });
+            return Optional.of(new Ports(ports, parts));
+        });
     }
 
     private record Ports(List<AdminPortProvider.Port> all, OpenParts parts)

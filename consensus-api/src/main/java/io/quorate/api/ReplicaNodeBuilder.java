@@ -212,9 +212,8 @@ public final class ReplicaNodeBuilder {
                 new TransportChoice(transport, transportChange).checked(cluster, self, nodes);
         Part<StorageProvider> storages =
                 new ProviderChoice("wal", storageSettings).of("storage", Providers.storages());
-        engineSettings.forEach(
-                (name, settings) ->
-                        new ProviderChoice(name, settings).of("engine", Providers.engines()));
+        engineSettings.forEach((name, settings) ->
+                new ProviderChoice(name, settings).of("engine", Providers.engines()));
         if (engine != null) {
             Providers.engines().named(engine);
         }
@@ -231,11 +230,10 @@ public final class ReplicaNodeBuilder {
         ReplicaRuntime runtime =
                 Providers.services(ReplicaRuntime.class)
                         .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new ConsensusError.Invalid(
-                                                        "a node needs the module consensus-runtime; add an engine to the class path")
-                                                .asException());
+                        .orElseThrow(() ->
+                                new ConsensusError.Invalid(
+                                                "a node needs the module consensus-runtime; add an engine to the class path")
+                                        .asException());
         Member own =
                 nodes.stream().filter(node -> node.id().equals(self)).findFirst().orElseThrow();
         ReplicaRuntime.NodePlan plan =
@@ -255,27 +253,26 @@ public final class ReplicaNodeBuilder {
                         founding,
                         digestInterval,
                         backups);
-        return OpenParts.open(
-                parts -> {
-                    Optional<AdminPortProvider.Port> port =
-                            ports.open(
-                                            self,
-                                            transports.provider(),
-                                            storages.provider(),
-                                            folder,
-                                            engineLimits)
-                                    .map(parts::add);
-                    ReplicaNode node =
-                            parts.add(
-                                    new ReplicaNode(
-                                            runtime.startNode(plan),
-                                            self,
-                                            transports.provider(),
-                                            engine,
-                                            port));
-                    port.ifPresent(opened -> opened.serve(node));
-                    return node;
-                });
+        return OpenParts.open(parts -> {
+            Optional<AdminPortProvider.Port> port =
+                    ports.open(
+                                    self,
+                                    transports.provider(),
+                                    storages.provider(),
+                                    folder,
+                                    engineLimits)
+                            .map(parts::add);
+            ReplicaNode node =
+                    parts.add(
+                            new ReplicaNode(
+                                    runtime.startNode(plan),
+                                    self,
+                                    transports.provider(),
+                                    engine,
+                                    port));
+            port.ifPresent(opened -> opened.serve(node));
+            return node;
+        });
     }
 
     private Transport connect(

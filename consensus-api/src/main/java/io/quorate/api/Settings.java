@@ -44,34 +44,32 @@ public final class Settings {
             known.put(setting.key(), setting);
             values.put(setting.key(), setting.defaultValue());
         }
-        given.forEach(
-                (key, value) -> {
-                    Setting setting = known.get(key);
-                    if (setting == null) {
+        given.forEach((key, value) -> {
+            Setting setting = known.get(key);
+            if (setting == null) {
+                throw invalid(
+                        "'"
+                                + provider.name()
+                                + "' has no setting '"
+                                + key
+                                + "'; it has "
+                                + (known.isEmpty() ? "none" : known.keySet()));
+            }
+            setting.problem(value)
+                    .ifPresent(problem -> {
                         throw invalid(
-                                "'"
-                                        + provider.name()
-                                        + "' has no setting '"
+                                "setting '"
                                         + key
-                                        + "'; it has "
-                                        + (known.isEmpty() ? "none" : known.keySet()));
-                    }
-                    setting.problem(value)
-                            .ifPresent(
-                                    problem -> {
-                                        throw invalid(
-                                                "setting '"
-                                                        + key
-                                                        + "' of '"
-                                                        + provider.name()
-                                                        + "' "
-                                                        + problem
-                                                        + ", not '"
-                                                        + value
-                                                        + "'");
-                                    });
-                    values.put(key, setting.canonical(value));
-                });
+                                        + "' of '"
+                                        + provider.name()
+                                        + "' "
+                                        + problem
+                                        + ", not '"
+                                        + value
+                                        + "'");
+                    });
+            values.put(key, setting.canonical(value));
+        });
         return new Settings(known, values);
     }
 

@@ -43,10 +43,8 @@ record StateQueries(
             return Optional.empty();
         }
         Supplier<T> open = ifOpen(query);
-        return code.runQuery(
-                () ->
-                        onDisk.queryOneState(
-                                index -> new Positioned<>(open.get(), positions().at(index))));
+        return code.runQuery(() ->
+                onDisk.queryOneState(index -> new Positioned<>(open.get(), positions().at(index))));
     }
 
     private <T extends @Nullable Object> CompletionStage<Positioned<T>> betweenBatches(

@@ -160,16 +160,15 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
      */
     final <V> Optional<V> queryOneState(LongFunction<V> code) {
         try {
-            return store.queryWithPosition(
-                    position ->
-                            transaction -> {
-                                reading.set(transaction);
-                                try {
-                                    return code.apply(position);
-                                } finally {
-                                    reading.remove();
-                                }
-                            });
+            return store.queryWithPosition(position ->
+                    transaction -> {
+                        reading.set(transaction);
+                        try {
+                            return code.apply(position);
+                        } finally {
+                            reading.remove();
+                        }
+                    });
         } catch (IOException e) {
             throw queryFailed(e);
         } catch (Exception e) {

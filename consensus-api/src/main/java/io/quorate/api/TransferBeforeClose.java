@@ -35,12 +35,10 @@ final class TransferBeforeClose {
             return CompletableFuture.completedStage(false);
         }
         return transfer.apply(successors.get(0))
-                .handle(
-                        (done, failure) ->
-                                failure != null && isInvalid(failure)
-                                        ? toFirst(
-                                                successors.subList(1, successors.size()), transfer)
-                                        : CompletableFuture.completedStage(failure == null))
+                .handle((done, failure) ->
+                        failure != null && isInvalid(failure)
+                                ? toFirst(successors.subList(1, successors.size()), transfer)
+                                : CompletableFuture.completedStage(failure == null))
                 .thenCompose(Function.identity());
     }
 
@@ -50,13 +48,9 @@ final class TransferBeforeClose {
      */
     private static List<NodeId> connected(List<NodeId> peers, List<PeerLink> links) {
         return peers.stream()
-                .filter(
-                        peer ->
-                                links.stream()
-                                        .noneMatch(
-                                                link ->
-                                                        link.peer().equals(peer)
-                                                                && !link.connected()))
+                .filter(peer ->
+                        links.stream()
+                                .noneMatch(link -> link.peer().equals(peer) && !link.connected()))
                 .toList();
     }
 

@@ -20,12 +20,11 @@ class BurstTest {
 
     @Test
     void runsWhatFollowsAfterTheLastCall() {
-        Burst.run(
-                () -> {
-                    call("a");
-                    Burst.run(() -> call("b"));
-                    call("c");
-                });
+        Burst.run(() -> {
+            call("a");
+            Burst.run(() -> call("b"));
+            call("c");
+        });
         assertThat(done).containsExactly("a", "b", "c", "after a", "after b", "after c");
     }
 
@@ -38,16 +37,13 @@ class BurstTest {
 
     @Test
     void runsWhatFollowsAlsoAfterAFailure() {
-        assertThatThrownBy(
-                        () ->
-                                Burst.run(
-                                        () -> {
-                                            Burst.atEnd(
-                                                    () -> {
-                                                        throw new IllegalStateException("first");
-                                                    });
-                                            call("b");
-                                        }))
+        assertThatThrownBy(() ->
+                        Burst.run(() -> {
+                            Burst.atEnd(() -> {
+                                throw new IllegalStateException("first");
+                            });
+                            call("b");
+                        }))
                 .hasMessage("first");
         assertThat(done).containsExactly("b", "after b");
     }
@@ -69,14 +65,13 @@ class BurstTest {
     @Test
     void endsWithItsTasksThenEachWakeUpOnceThenThePass() {
         Runnable log = note("log");
-        Burst.run(
-                () -> {
-                    Burst.atEndInPass(note("group"));
-                    Burst.wake(log);
-                    Burst.wake(note("sender"));
-                    Burst.wake(log);
-                    call("a");
-                });
+        Burst.run(() -> {
+            Burst.atEndInPass(note("group"));
+            Burst.wake(log);
+            Burst.wake(note("sender"));
+            Burst.wake(log);
+            call("a");
+        });
         assertThat(done).containsExactly("a", "after a", "log", "sender", "group");
     }
 
@@ -119,13 +114,11 @@ class BurstTest {
                     Burst.wake(note("wake"));
                     throw new IllegalStateException("group");
                 };
-        assertThatThrownBy(
-                        () ->
-                                Burst.run(
-                                        () -> {
-                                            Burst.atEndInPass(failing);
-                                            Burst.atEndInPass(note("other"));
-                                        }))
+        assertThatThrownBy(() ->
+                        Burst.run(() -> {
+                            Burst.atEndInPass(failing);
+                            Burst.atEndInPass(note("other"));
+                        }))
                 .hasMessage("group");
         assertThat(done).containsExactly("other", "wake");
         assertThat(Burst.isOpen()).isFalse();
@@ -133,41 +126,37 @@ class BurstTest {
 
     @Test
     void failingCallsStillWake() {
-        assertThatThrownBy(
-                        () ->
-                                Burst.call(
-                                        () -> {
-                                            Burst.wake(note("wake"));
-                                            throw new IllegalStateException("call");
-                                        }))
+        assertThatThrownBy(() ->
+                        Burst.call(() -> {
+                            Burst.wake(note("wake"));
+                            throw new IllegalStateException("call");
+                        }))
                 .hasMessage("call");
         assertThat(done).containsExactly("wake");
     }
 
     @Test
     void anotherThreadEndsABurstOnceAndLaterWorkIsNotDeferred() {
-        Burst.runEndable(
-                end -> {
-                    Burst.wake(note("early"));
-                    Burst.atEndInPass(note("group"));
-                    CompletableFuture.runAsync(end, task -> new Thread(task).start()).join();
-                    assertThat(done).containsExactly("early", "group");
-                    assertThat(Burst.isOpen()).isFalse();
-                    assertThat(Burst.atEndInPass(note("never"))).isFalse();
-                    Burst.wake(note("late"));
-                    done.add("returns");
-                });
+        Burst.runEndable(end -> {
+            Burst.wake(note("early"));
+            Burst.atEndInPass(note("group"));
+            CompletableFuture.runAsync(end, task -> new Thread(task).start()).join();
+            assertThat(done).containsExactly("early", "group");
+            assertThat(Burst.isOpen()).isFalse();
+            assertThat(Burst.atEndInPass(note("never"))).isFalse();
+            Burst.wake(note("late"));
+            done.add("returns");
+        });
         assertThat(done).containsExactly("early", "group", "late", "returns");
     }
 
     @Test
     void anEndableBurstIsNoPartOfTheOneAroundIt() {
-        Burst.run(
-                () -> {
-                    call("a");
-                    Burst.runEndable(end -> call("b"));
-                    call("c");
-                });
+        Burst.run(() -> {
+            call("a");
+            Burst.runEndable(end -> call("b"));
+            call("c");
+        });
         assertThat(done).containsExactly("a", "b", "after b", "c", "after a", "after c");
     }
 }

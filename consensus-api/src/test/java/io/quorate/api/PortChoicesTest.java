@@ -16,14 +16,9 @@ class PortChoicesTest {
         choice.choose(AdminPortProvider.ADMIN, "127.0.0.1:7200", Map.of());
         Provider part = new Named("part", "");
 
-        assertThatThrownBy(
-                        () ->
-                                choice.open(
-                                        NodeId.of(1),
-                                        part,
-                                        part,
-                                        Path.of("data"),
-                                        EngineLimits.DEFAULT))
+        assertThatThrownBy(() ->
+                        choice.open(
+                                NodeId.of(1), part, part, Path.of("data"), EngineLimits.DEFAULT))
                 .isInstanceOf(ConsensusException.class)
                 .hasMessageContaining("io.quorate:consensus-admin");
     }

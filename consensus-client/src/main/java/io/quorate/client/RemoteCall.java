@@ -24,24 +24,22 @@ record RemoteCall<A, T>(
 
     @Override
     public void onReply(A reply) {
-        host.runCallback(
-                () -> {
-                    calls.remove(bytes);
-                    try {
-                        result.complete(decode.apply(reply));
-                    } catch (Throwable e) {
-                        FutureFailure.fail(result, e);
-                    }
-                });
+        host.runCallback(() -> {
+            calls.remove(bytes);
+            try {
+                result.complete(decode.apply(reply));
+            } catch (Throwable e) {
+                FutureFailure.fail(result, e);
+            }
+        });
     }
 
     @Override
     public void onFailure(ConsensusException failure) {
-        host.runCallback(
-                () -> {
-                    calls.remove(bytes);
-                    FutureFailure.fail(result, failure);
-                });
+        host.runCallback(() -> {
+            calls.remove(bytes);
+            FutureFailure.fail(result, failure);
+        });
     }
 
     @Override

@@ -152,10 +152,9 @@ public final class RemoteClientBuilder {
         for (String endpoint : endpoints) {
             credentials
                     .problemAt(endpoint)
-                    .ifPresent(
-                            problem -> {
-                                throw new IllegalArgumentException(problem);
-                            });
+                    .ifPresent(problem -> {
+                        throw new IllegalArgumentException(problem);
+                    });
         }
         return connectOn(new GrpcHost(credentials));
     }

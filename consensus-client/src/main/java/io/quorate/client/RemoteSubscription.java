@@ -48,11 +48,10 @@ final class RemoteSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes
     }
 
     void start(Supplier<GroupClient> group, FeedPlace after) {
-        host.execute(
-                () -> {
-                    reader = group.get().follow(after, this);
-                    reader.request();
-                });
+        host.execute(() -> {
+            reader = group.get().follow(after, this);
+            reader.request();
+        });
         wake();
     }
 

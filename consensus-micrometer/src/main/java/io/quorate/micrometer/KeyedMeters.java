@@ -23,12 +23,11 @@ final class KeyedMeters<K> {
 
     /** Registers the meters of new keys, and removes those of all others. */
     synchronized void follow(Set<K> wanted) {
-        bound.forEach(
-                (key, meters) -> {
-                    if (!wanted.contains(key)) {
-                        meters.forEach(registry::remove);
-                    }
-                });
+        bound.forEach((key, meters) -> {
+            if (!wanted.contains(key)) {
+                meters.forEach(registry::remove);
+            }
+        });
         bound.keySet().retainAll(wanted);
         add(wanted);
     }

@@ -93,9 +93,8 @@ final class NodeSampler {
     private Sample read() {
         Map<Integer, Replica> open = new HashMap<>();
         node.groups()
-                .forEach(
-                        group ->
-                                node.replica(group).ifPresent(replica -> open.put(group, replica)));
+                .forEach(group ->
+                        node.replica(group).ifPresent(replica -> open.put(group, replica)));
         Collection<Replica> replicas = open.values();
         int waiting = readFailedCommands(open);
         Map<Replica, long[]> present = new HashMap<>();

@@ -192,15 +192,13 @@ class MockEngineTest {
         while (!held.get()) {
             CompletableFuture<Boolean> next = new CompletableFuture<>();
             engine.read(new ReadMode.Stale(Duration.ofDays(1)))
-                    .thenRun(
-                            () -> {
-                                boolean onLoop =
-                                        Thread.currentThread().getName().startsWith("mock-");
-                                next.complete(onLoop);
-                                if (onLoop) {
-                                    awaitQuietly(release);
-                                }
-                            });
+                    .thenRun(() -> {
+                        boolean onLoop = Thread.currentThread().getName().startsWith("mock-");
+                        next.complete(onLoop);
+                        if (onLoop) {
+                            awaitQuietly(release);
+                        }
+                    });
             held = next;
         }
     }

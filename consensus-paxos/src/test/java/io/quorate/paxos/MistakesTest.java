@@ -113,14 +113,11 @@ class MistakesTest {
     void everyCheckNamesARuleOfTheTable() throws IOException {
         Map<String, Set<String>> expected = new TreeMap<>();
         table("MISTAKES.md", "Rules")
-                .forEach(
-                        (rule, cells) -> {
-                            Set<String> classes = new TreeSet<>();
-                            CLASS.matcher(cells.get(1))
-                                    .results()
-                                    .forEach(one -> classes.add(one.group(1)));
-                            expected.put(rule, classes);
-                        });
+                .forEach((rule, cells) -> {
+                    Set<String> classes = new TreeSet<>();
+                    CLASS.matcher(cells.get(1)).results().forEach(one -> classes.add(one.group(1)));
+                    expected.put(rule, classes);
+                });
         assertThat(expected).hasSize(RULES);
         // The first is a condition of settings, the second is checked by the host.
         expected.remove("quorums meet");

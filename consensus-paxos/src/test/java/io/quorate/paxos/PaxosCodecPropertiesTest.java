@@ -35,9 +35,8 @@ class PaxosCodecPropertiesTest {
                         Arbitraries.of(true, false),
                         Generators.items(),
                         members())
-                .flatAs(
-                        (n, b, flag, items, members) ->
-                                Arbitraries.of(ofEveryType(n, b, flag, items, members)));
+                .flatAs((n, b, flag, items, members) ->
+                        Arbitraries.of(ofEveryType(n, b, flag, items, members)));
     }
 
     private static List<PaxosMessage> ofEveryType(

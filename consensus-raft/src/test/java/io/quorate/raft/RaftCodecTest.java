@@ -58,10 +58,8 @@ class RaftCodecTest {
         List<String> bytes =
                 MESSAGES.stream()
                         .filter(message -> message != ENTRIES)
-                        .map(
-                                message ->
-                                        HexFormat.of()
-                                                .formatHex(codec.encode(message).toByteArray()))
+                        .map(message ->
+                                HexFormat.of().formatHex(codec.encode(message).toByteArray()))
                         .toList();
         assertThat(bytes)
                 .containsExactly(

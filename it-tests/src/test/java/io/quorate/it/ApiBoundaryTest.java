@@ -146,11 +146,10 @@ class ApiBoundaryTest {
         InternalMarks marks = new InternalMarks(PUBLISHED);
         assertThat(matches(overview, "(io\\.quorate[a-z.]*\\.[A-Z]\\w*)"))
                 .isNotEmpty()
-                .allSatisfy(
-                        type -> {
-                            assertThat(load(type).getPackageName()).isIn(api);
-                            assertThat(marks.cover(type)).as("%s is internal", type).isFalse();
-                        });
+                .allSatisfy(type -> {
+                    assertThat(load(type).getPackageName()).isIn(api);
+                    assertThat(marks.cover(type)).as("%s is internal", type).isFalse();
+                });
     }
 
     private static Class<?> load(String name) throws ClassNotFoundException {

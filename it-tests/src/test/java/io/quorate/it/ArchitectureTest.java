@@ -110,14 +110,11 @@ class ArchitectureTest {
                 .filter(in("io.quorate.transport.."))
                 .map(name -> "io.quorate.transport." + name.split("\\.", -1)[3] + "..")
                 .distinct()
-                .forEach(
-                        own ->
-                                forbid(
-                                        in(own),
-                                        oursOutside(
-                                                own,
-                                                "io.quorate.transport.net..",
-                                                "io.quorate.api..")));
+                .forEach(own ->
+                        forbid(
+                                in(own),
+                                oursOutside(
+                                        own, "io.quorate.transport.net..", "io.quorate.api..")));
     }
 
     @Test
@@ -445,10 +442,9 @@ class ArchitectureTest {
             String prefix = each.replace("..", "") + ".";
             boolean isDeep = each.endsWith("..");
             any =
-                    any.or(
-                            name ->
-                                    name.startsWith(prefix)
-                                            && (isDeep || name.indexOf('.', prefix.length()) < 0));
+                    any.or(name ->
+                            name.startsWith(prefix)
+                                    && (isDeep || name.indexOf('.', prefix.length()) < 0));
         }
         return any;
     }

@@ -240,14 +240,9 @@ class BackupTest {
                     @Override
                     protected void load(DataInputStream in) throws IOException {
                         group.start(2, 3);
-                        await(
-                                () ->
-                                        !group.replica(2).concerns().isEmpty()
-                                                || group.replica(2)
-                                                        .engine()
-                                                        .status()
-                                                        .leader()
-                                                        .isPresent());
+                        await(() ->
+                                !group.replica(2).concerns().isEmpty()
+                                        || group.replica(2).engine().status().leader().isPresent());
                         assertThat(group.replica(2).concerns().toString())
                                 .contains("node 1, which is loading a backup");
                         super.load(in);

@@ -59,15 +59,13 @@ final class BankPods {
     private String local(String text) {
         return Pattern.compile("bank-(\\d)\\.bank:7100|localhost:710(\\d)")
                 .matcher(text)
-                .replaceAll(
-                        address ->
-                                "127.0.0.1:"
-                                        + ports.get(
-                                                Integer.parseInt(
-                                                                Objects.requireNonNullElse(
-                                                                        address.group(1),
-                                                                        address.group(2)))
-                                                        - 1));
+                .replaceAll(address ->
+                        "127.0.0.1:"
+                                + ports.get(
+                                        Integer.parseInt(
+                                                        Objects.requireNonNullElse(
+                                                                address.group(1), address.group(2)))
+                                                - 1));
     }
 
     /** The environment of a pod that starts now, with its volume at {@code volume}. */
@@ -92,14 +90,13 @@ final class BankPods {
     /** The {@link #environment} with its addresses moved to free ports on loopback. */
     Map<String, String> localEnvironment(int pod, Path volume) {
         Map<String, String> environment = environment(pod, volume);
-        environment.replaceAll(
-                (name, value) ->
-                        switch (value) {
-                            case "0.0.0.0" -> "127.0.0.1";
-                            case "8080" -> "" + httpPort(pod);
-                            case "127.0.0.1:7200" -> "127.0.0.1:" + adminPort(pod);
-                            default -> local(value);
-                        });
+        environment.replaceAll((name, value) ->
+                switch (value) {
+                    case "0.0.0.0" -> "127.0.0.1";
+                    case "8080" -> "" + httpPort(pod);
+                    case "127.0.0.1:7200" -> "127.0.0.1:" + adminPort(pod);
+                    default -> local(value);
+                });
         return environment;
     }
 

@@ -107,13 +107,12 @@ enum Brittle {
 
     /** It fails only when the command is applied, since {@code submit} would refuse it. */
     private static Codec<String> commands(Code code) {
-        return Codec.text(
-                command -> {
-                    if (Thread.currentThread().getName().endsWith("-apply")) {
-                        code.run("decode:" + command);
-                    }
-                    return command;
-                });
+        return Codec.text(command -> {
+            if (Thread.currentThread().getName().endsWith("-apply")) {
+                code.run("decode:" + command);
+            }
+            return command;
+        });
     }
 
     private static Codec<String> results(Code code) {

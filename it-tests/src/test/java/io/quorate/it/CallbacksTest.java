@@ -75,18 +75,14 @@ class CallbacksTest {
         startOne(event -> {});
         List<CompletionStage<String>> results =
                 IntStream.range(0, 200)
-                        .mapToObj(
-                                i ->
-                                        group.at(1)
-                                                .submit("a")
-                                                .thenApply(
-                                                        first ->
-                                                                join(
-                                                                        group.at(1)
-                                                                                .read(() -> "b")
-                                                                                .thenCompose(
-                                                                                        group.at(1)
-                                                                                                ::submit))))
+                        .mapToObj(i ->
+                                group.at(1)
+                                        .submit("a")
+                                        .thenApply(first ->
+                                                join(
+                                                        group.at(1)
+                                                                .read(() -> "b")
+                                                                .thenCompose(group.at(1)::submit))))
                         .toList();
 
         group.start(2, 3);
@@ -156,11 +152,10 @@ class CallbacksTest {
         startOne(event -> {});
         CompletionStage<Boolean> isInterrupted =
                 group.at(1)
-                        .read(
-                                () -> {
-                                    Thread.currentThread().interrupt();
-                                    return 0;
-                                })
+                        .read(() -> {
+                            Thread.currentThread().interrupt();
+                            return 0;
+                        })
                         .thenApply(read -> Thread.currentThread().isInterrupted());
 
         group.start(2, 3);

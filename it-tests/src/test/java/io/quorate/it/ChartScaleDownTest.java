@@ -18,13 +18,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ChartScaleDownTest {
     private static final String COMMAND =
             """
-        #!/bin/sh
-        echo "$*" > last
-        case "$*" in
-        "cluster members"*) for node in 1 2 3; do echo "$node voter peer client"; done ;;
-        "$STEP") eval "$MISHAP" ;;
-        esac
-        """;
+            #!/bin/sh
+            echo "$*" > last
+            case "$*" in
+            "cluster members"*) for node in 1 2 3; do echo "$node voter peer client"; done ;;
+            "$STEP") eval "$MISHAP" ;;
+            esac
+            """;
 
     @TempDir Path directory;
 

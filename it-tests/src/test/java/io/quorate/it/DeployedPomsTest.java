@@ -54,19 +54,16 @@ class DeployedPomsTest {
 
     @Test
     void eachIsComplete() {
-        DEPLOYED.forEach(
-                (module, pom) -> {
-                    for (String element : REQUIRED) {
-                        assertThat(texts(pom, "/project/" + element))
-                                .as("%s: %s", module, element)
-                                .isNotEmpty()
-                                .noneMatch(String::isBlank);
-                    }
-                    assertThat(pom.getDocumentElement().getTextContent())
-                            .as(module)
-                            .doesNotContain("${");
-                    assertThat(texts(pom, "/project/parent | //repository")).as(module).isEmpty();
-                });
+        DEPLOYED.forEach((module, pom) -> {
+            for (String element : REQUIRED) {
+                assertThat(texts(pom, "/project/" + element))
+                        .as("%s: %s", module, element)
+                        .isNotEmpty()
+                        .noneMatch(String::isBlank);
+            }
+            assertThat(pom.getDocumentElement().getTextContent()).as(module).doesNotContain("${");
+            assertThat(texts(pom, "/project/parent | //repository")).as(module).isEmpty();
+        });
     }
 
     /** A module without a description would inherit that of the project. */
@@ -79,11 +76,10 @@ class DeployedPomsTest {
 
     @Test
     void eachNamesOnlyModulesThatAreDeployed() {
-        DEPLOYED.forEach(
-                (module, pom) ->
-                        assertThat(texts(pom, "//dependency[groupId='io.quorate']/artifactId"))
-                                .as(module)
-                                .isSubsetOf(DEPLOYED.keySet()));
+        DEPLOYED.forEach((module, pom) ->
+                assertThat(texts(pom, "//dependency[groupId='io.quorate']/artifactId"))
+                        .as(module)
+                        .isSubsetOf(DEPLOYED.keySet()));
     }
 
     @Test

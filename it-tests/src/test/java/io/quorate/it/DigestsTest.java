@@ -164,10 +164,8 @@ class DigestsTest {
                     "a stall",
                     () ->
                             group.replica(1).concerns().stream()
-                                    .anyMatch(
-                                            concern ->
-                                                    concern.kind()
-                                                            .equals("state-machine-stalled")));
+                                    .anyMatch(concern ->
+                                            concern.kind().equals("state-machine-stalled")));
             group.stop(1);
             assertThatThrownBy(() -> group.start(1))
                     .hasMessageContaining("is still in its state machine");

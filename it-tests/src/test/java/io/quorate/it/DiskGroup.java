@@ -91,15 +91,14 @@ final class DiskGroup implements AutoCloseable {
         StateMachine state = opener.open(database(id));
         running.put(
                 id,
-                OpenParts.open(
-                        parts -> {
-                            parts.add(state);
-                            Replica replica =
-                                    isOnNodes
-                                            ? onNode.apply(parts.add(startNode(id)), state)
-                                            : parts.add(startAlone(id, listed, state));
-                            return new Running(replica, state, parts);
-                        }));
+                OpenParts.open(parts -> {
+                    parts.add(state);
+                    Replica replica =
+                            isOnNodes
+                                    ? onNode.apply(parts.add(startNode(id)), state)
+                                    : parts.add(startAlone(id, listed, state));
+                    return new Running(replica, state, parts);
+                }));
     }
 
     private ReplicaNode startNode(int id) {

@@ -133,12 +133,11 @@ class ElectionTest {
         start(
                 self,
                 builder(self, "raft", Map.of())
-                        .onElected(
-                                token -> {
-                                    if (isFirst.getAndSet(false)) {
-                                        throw new IllegalStateException("planned by the test");
-                                    }
-                                }));
+                        .onElected(token -> {
+                            if (isFirst.getAndSet(false)) {
+                                throw new IllegalStateException("planned by the test");
+                            }
+                        }));
         expectElected();
         expectDeposed(self);
         expectElected();
@@ -192,10 +191,8 @@ class ElectionTest {
         expectElected();
         expectDeposed(self);
         started.join().ended().toCompletableFuture().join();
-        await(
-                () ->
-                        started.join().replica().engine().status().health()
-                                == EngineStatus.Health.CLOSED);
+        await(() ->
+                started.join().replica().engine().status().health() == EngineStatus.Health.CLOSED);
         assertThat(started.join().resign().toCompletableFuture().join()).isFalse();
     }
 
@@ -268,14 +265,10 @@ class ElectionTest {
     }
 
     private void awaitFollowers(NodeId leader) {
-        await(
-                () ->
-                        elections.values().stream()
-                                .allMatch(
-                                        election ->
-                                                election.leader()
-                                                        .filter(leader::equals)
-                                                        .isPresent()));
+        await(() ->
+                elections.values().stream()
+                        .allMatch(
+                                election -> election.leader().filter(leader::equals).isPresent()));
     }
 
     private List<Member> voters(int count) throws IOException {
@@ -289,12 +282,11 @@ class ElectionTest {
 
     private ElectionBuilder builder(NodeId self, String engine, Map<String, String> settings) {
         return recording(self, Election.builder(self, members, folder.resolve("node-" + self)))
-                .replica(
-                        replica ->
-                                replica.engine(engine, settings)
-                                        .transport("thrift")
-                                        .storage("wal", ReplicaGroup.SMALL_SEGMENTS)
-                                        .engineFactory(new SwitchableEngineFactory()));
+                .replica(replica ->
+                        replica.engine(engine, settings)
+                                .transport("thrift")
+                                .storage("wal", ReplicaGroup.SMALL_SEGMENTS)
+                                .engineFactory(new SwitchableEngineFactory()));
     }
 
     private ElectionBuilder recording(NodeId self, ElectionBuilder builder) {

@@ -141,13 +141,8 @@ class EngineNameTest {
             group.start(2, 3);
 
             // They cannot know whether node 1 has data by now.
-            await(
-                    () ->
-                            group.replica(2)
-                                    .history()
-                                    .problems()
-                                    .toString()
-                                    .contains("different engines"));
+            await(() ->
+                    group.replica(2).history().problems().toString().contains("different engines"));
             assertThat(group.replica(2).history().id()).isEmpty();
 
             group.replica(2).found();

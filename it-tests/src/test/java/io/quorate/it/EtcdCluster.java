@@ -33,14 +33,12 @@ final class EtcdCluster implements AutoCloseable {
                                 List.of(sets)))
                 .values()
                 .forEach(config -> nodes.add(Node.start(config)));
-        await(
-                () ->
-                        nodes.stream()
-                                .allMatch(
-                                        node ->
-                                                node.engineStatus()
-                                                        .map(status -> status.leader().isPresent())
-                                                        .orElse(true)));
+        await(() ->
+                nodes.stream()
+                        .allMatch(node ->
+                                node.engineStatus()
+                                        .map(status -> status.leader().isPresent())
+                                        .orElse(true)));
         if (count > 1) {
             for (int index = 0; index < count; index++) {
                 EtcdClient client = client(index);
@@ -68,16 +66,15 @@ final class EtcdCluster implements AutoCloseable {
 
     /** Gives the leader the last index. */
     void sortLeaderLast() {
-        await(
-                () -> {
-                    List<Node> leaders =
-                            nodes.stream()
-                                    .filter(node -> node.engineStatus().orElseThrow().leading())
-                                    .toList();
-                    nodes.removeAll(leaders);
-                    nodes.addAll(leaders);
-                    return leaders.size() == 1;
-                });
+        await(() -> {
+            List<Node> leaders =
+                    nodes.stream()
+                            .filter(node -> node.engineStatus().orElseThrow().leading())
+                            .toList();
+            nodes.removeAll(leaders);
+            nodes.addAll(leaders);
+            return leaders.size() == 1;
+        });
     }
 
     String address(int index) {

@@ -68,22 +68,17 @@ class EtcdGrpcTest {
                             MemberListRequest.newBuilder(),
                             MemberListResponse.getDefaultInstance());
             assertThat(list.getMembersList())
-                    .extracting(
-                            member ->
-                                    member.getID()
-                                            + " "
-                                            + member.getName()
-                                            + " "
-                                            + member.getClientURLsList())
+                    .extracting(member ->
+                            member.getID()
+                                    + " "
+                                    + member.getName()
+                                    + " "
+                                    + member.getClientURLsList())
                     .containsExactlyElementsOf(
                             IntStream.rangeClosed(1, 3)
-                                    .mapToObj(
-                                            id ->
-                                                    "%d node-%d [http://%s]"
-                                                            .formatted(
-                                                                    id,
-                                                                    id,
-                                                                    cluster.address(id - 1)))
+                                    .mapToObj(id ->
+                                            "%d node-%d [http://%s]"
+                                                    .formatted(id, id, cluster.address(id - 1)))
                                     .toList());
 
             StatusResponse status = awaitLeaderAndDecision(client);
@@ -117,16 +112,15 @@ class EtcdGrpcTest {
     /** The status is the node's own view: it may lag, and names no leader during an election. */
     private static StatusResponse awaitLeaderAndDecision(EtcdClient client) {
         AtomicReference<StatusResponse> last = new AtomicReference<>();
-        await(
-                () -> {
-                    StatusResponse status =
-                            client.call(
-                                    "Maintenance/Status",
-                                    StatusRequest.newBuilder(),
-                                    StatusResponse.getDefaultInstance());
-                    last.set(status);
-                    return status.getLeader() != 0 && status.getRaftIndex() > 0;
-                });
+        await(() -> {
+            StatusResponse status =
+                    client.call(
+                            "Maintenance/Status",
+                            StatusRequest.newBuilder(),
+                            StatusResponse.getDefaultInstance());
+            last.set(status);
+            return status.getLeader() != 0 && status.getRaftIndex() > 0;
+        });
         return last.get();
     }
 
@@ -153,11 +147,10 @@ class EtcdGrpcTest {
 
             TxnRequest.Builder txn = TxnRequest.newBuilder();
             IntStream.range(0, 2_000)
-                    .forEach(
-                            i ->
-                                    txn.addSuccessBuilder()
-                                            .getRequestPutBuilder()
-                                            .setKey(EtcdClient.bytes("k" + i)));
+                    .forEach(i ->
+                            txn.addSuccessBuilder()
+                                    .getRequestPutBuilder()
+                                    .setKey(EtcdClient.bytes("k" + i)));
             client.call("KV/Txn", txn, TxnResponse.getDefaultInstance());
             assertThat(client.from("a").getKvsCount()).isEqualTo(2_001);
             assertThatThrownBy(() -> client.put("b", "v".repeat(9 << 20)))
@@ -204,10 +197,9 @@ class EtcdGrpcTest {
                                     MemberListResponse.getDefaultInstance());
             assertThat(list.getMembersList())
                     .singleElement()
-                    .satisfies(
-                            member ->
-                                    assertThat(member.getClientURLsList())
-                                            .containsExactly("http://" + cluster.address(0)));
+                    .satisfies(member ->
+                            assertThat(member.getClientURLsList())
+                                    .containsExactly("http://" + cluster.address(0)));
         }
     }
 
@@ -218,35 +210,31 @@ class EtcdGrpcTest {
             List<Descriptors.MethodDescriptor> unoffered =
                     EtcdAdmin.getDescriptor().getServices().stream()
                             .flatMap(service -> service.getMethods().stream())
-                            .filter(
-                                    method ->
-                                            method.getInputType()
-                                                    .equals(NotOffered.getDescriptor()))
+                            .filter(method ->
+                                    method.getInputType().equals(NotOffered.getDescriptor()))
                             .toList();
             assertThat(unoffered).hasSize(6);
             for (Descriptors.MethodDescriptor method : unoffered) {
                 String name = method.getService().getName() + "/" + method.getName();
-                assertThatThrownBy(
-                                () ->
-                                        client.call(
-                                                name,
-                                                NotOffered.newBuilder(),
-                                                NotOffered.getDefaultInstance()))
+                assertThatThrownBy(() ->
+                                client.call(
+                                        name,
+                                        NotOffered.newBuilder(),
+                                        NotOffered.getDefaultInstance()))
                         .hasMessageMatching(
                                 "UNIMPLEMENTED: .*" + method.getName() + ".*'quorate [a-z -]+'.*")
-                        .satisfies(
-                                error ->
-                                        assertThat(
-                                                        Quorate.runHere(
-                                                                        (error.getMessage()
-                                                                                                .split(
-                                                                                                        "'quorate |'(?!s)",
-                                                                                                        -1)[
-                                                                                                1]
-                                                                                        + " --help")
-                                                                                .split(" ", -1))
-                                                                .exit())
-                                                .isZero());
+                        .satisfies(error ->
+                                assertThat(
+                                                Quorate.runHere(
+                                                                (error.getMessage()
+                                                                                        .split(
+                                                                                                "'quorate |'(?!s)",
+                                                                                                -1)[
+                                                                                        1]
+                                                                                + " --help")
+                                                                        .split(" ", -1))
+                                                        .exit())
+                                        .isZero());
             }
         }
     }
@@ -261,9 +249,8 @@ class EtcdGrpcTest {
                             .toList();
             watches.forEach(watch -> assertThat(watch.next().getCreated()).isTrue());
             client.put("a", "1");
-            watches.forEach(
-                    watch ->
-                            assertThat(firstEvent(watch).getKv().getValue()).isEqualTo(bytes("1")));
+            watches.forEach(watch ->
+                    assertThat(firstEvent(watch).getKv().getValue()).isEqualTo(bytes("1")));
 
             client.close();
             await(() -> metrics(cluster).contains("\nquorate_etcd_watches 0"));
@@ -302,12 +289,11 @@ class EtcdGrpcTest {
 
             List<Replies<RangeResponse>> lists =
                     Stream.of("k10", "k12", "k14")
-                            .map(
-                                    key ->
-                                            client.open(
-                                                    "KV/Range",
-                                                    rest.setKey(EtcdClient.bytes(key)),
-                                                    RangeResponse.getDefaultInstance()))
+                            .map(key ->
+                                    client.open(
+                                            "KV/Range",
+                                            rest.setKey(EtcdClient.bytes(key)),
+                                            RangeResponse.getDefaultInstance()))
                             .toList();
             assertThat(lists)
                     .extracting(list -> list.next().getKvsCount())
@@ -361,10 +347,8 @@ class EtcdGrpcTest {
                     Stream.generate(() -> client.watch("a", 0)).limit(100).toList();
             watches.forEach(Replies::next);
             long revision = client.put("a", "v".repeat(500_000));
-            watches.forEach(
-                    watch ->
-                            assertThat(firstEvent(watch).getKv().getModRevision())
-                                    .isEqualTo(revision));
+            watches.forEach(watch ->
+                    assertThat(firstEvent(watch).getKv().getModRevision()).isEqualTo(revision));
         }
     }
 

@@ -185,13 +185,12 @@ class EtcdJsonTest {
                     .json()
                     .getAsJsonObject("result")
                     .getAsJsonArray("events")
-                    .forEach(
-                            event ->
-                                    seen.add(
-                                            event.getAsJsonObject()
-                                                    .getAsJsonObject("kv")
-                                                    .get("mod_revision")
-                                                    .getAsLong()));
+                    .forEach(event ->
+                            seen.add(
+                                    event.getAsJsonObject()
+                                            .getAsJsonObject("kv")
+                                            .get("mod_revision")
+                                            .getAsLong()));
         }
         assertThat(seen).isEqualTo(written);
 

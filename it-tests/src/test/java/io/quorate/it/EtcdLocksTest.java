@@ -73,12 +73,11 @@ class EtcdLocksTest {
     }
 
     private static void awaitContenders(String name, int count) {
-        await(
-                () ->
-                        first.from(name).getKvsList().stream()
-                                        .filter(key -> key.getKey().startsWith(bytes(name + "/")))
-                                        .count()
-                                == count);
+        await(() ->
+                first.from(name).getKvsList().stream()
+                                .filter(key -> key.getKey().startsWith(bytes(name + "/")))
+                                .count()
+                        == count);
     }
 
     @Test
@@ -169,12 +168,8 @@ class EtcdLocksTest {
     @Test
     void observerSeesEveryLeaderAndValue() {
         LeaderRequest.Builder name = LeaderRequest.newBuilder().setName(bytes("vote"));
-        assertThatThrownBy(
-                        () ->
-                                first.call(
-                                        "Election/Leader",
-                                        name,
-                                        LeaderResponse.getDefaultInstance()))
+        assertThatThrownBy(() ->
+                        first.call("Election/Leader", name, LeaderResponse.getDefaultInstance()))
                 .hasMessage("UNKNOWN: election: no leader");
         Replies<LeaderResponse> observer =
                 second.open("Election/Observe", name, LeaderResponse.getDefaultInstance());

@@ -205,11 +205,8 @@ class EtcdMigrationTest {
         EtcdCluster first = source;
         source = other;
 
-        assertThatThrownBy(
-                        () ->
-                                migrate(
-                                        first.address(0) + "," + other.address(0),
-                                        page -> first.close()))
+        assertThatThrownBy(() ->
+                        migrate(first.address(0) + "," + other.address(0), page -> first.close()))
                 .hasMessageContaining("was replaced");
         assertThat(target.client(0).from("\0").getCount()).isZero();
     }
@@ -234,14 +231,13 @@ class EtcdMigrationTest {
         long lease = from.grant();
         from.put("k7", "leased", lease);
         MigrationResult result =
-                migrate(
-                        page -> {
-                            if (page == 1 && change.equals("revoke")) {
-                                from.revoke(lease);
-                            } else if (page == 1) {
-                                from.delete(change);
-                            }
-                        });
+                migrate(page -> {
+                    if (page == 1 && change.equals("revoke")) {
+                        from.revoke(lease);
+                    } else if (page == 1) {
+                        from.delete(change);
+                    }
+                });
         assertThat(result.isComplete()).isEqualTo(isComplete);
     }
 
@@ -252,12 +248,11 @@ class EtcdMigrationTest {
                 .hasMessageContaining("stop its writers");
         assertThat(target.client(0).from("\0").getCount()).isZero();
 
-        migrate(
-                page -> {
-                    if (page == 1) {
-                        from.compact(from.put("k0", "newer"));
-                    }
-                });
+        migrate(page -> {
+            if (page == 1) {
+                from.compact(from.put("k0", "newer"));
+            }
+        });
         assertThat(target.client(0).from("\0").getKvsList())
                 .isEqualTo(from.from("\0").getKvsList());
     }
@@ -270,12 +265,10 @@ class EtcdMigrationTest {
                 .hasMessage("interrupted; nothing was copied");
         assertThat(to.from("\0").getCount()).isZero();
 
-        assertThatThrownBy(
-                        () ->
-                                migrate(
-                                        page -> {
-                                            throw new IllegalStateException("killed");
-                                        }))
+        assertThatThrownBy(() ->
+                        migrate(page -> {
+                            throw new IllegalStateException("killed");
+                        }))
                 .hasMessage("killed");
         assertThatThrownBy(() -> to.from("\0")).hasMessageStartingWith("UNAVAILABLE");
         await(() -> readiness().contains("an import has not finished"));

@@ -87,10 +87,8 @@ class EtcdNamespacesTest {
                                     .planMoves(
                                             PlanMovesRequest.newBuilder().addDrain(home).build()));
             assertThat(watches)
-                    .allSatisfy(
-                            watch ->
-                                    assertThatThrownBy(watch::next)
-                                            .hasMessageStartingWith("UNAVAILABLE"));
+                    .allSatisfy(watch ->
+                            assertThatThrownBy(watch::next).hasMessageStartingWith("UNAVAILABLE"));
             EtcdClient.Replies<WatchResponse> resumed = watch(local, first + 1);
             retry(() -> relayed.put("k", "2"));
             assertThat(resumed.next().getEvents(0).getKv().getModRevision()).isEqualTo(first + 1);
@@ -126,12 +124,11 @@ class EtcdNamespacesTest {
     }
 
     private static EtcdClient.Replies<WatchResponse> watch(EtcdClient client, long from) {
-        return retry(
-                () -> {
-                    EtcdClient.Replies<WatchResponse> watch = client.watch("k", from);
-                    assertThat(watch.next().getCreated()).isTrue();
-                    return watch;
-                });
+        return retry(() -> {
+            EtcdClient.Replies<WatchResponse> watch = client.watch("k", from);
+            assertThat(watch.next().getCreated()).isTrue();
+            return watch;
+        });
     }
 
     private static long revisionOf(EtcdClient.Replies<WatchResponse> watch) {
@@ -141,15 +138,14 @@ class EtcdNamespacesTest {
     /** Repeats a call while it gets UNAVAILABLE, as etcd's clients do. */
     private static <T> T retry(Supplier<T> call) {
         List<T> result = new ArrayList<>();
-        await(
-                () -> {
-                    try {
-                        return result.add(call.get());
-                    } catch (StatusRuntimeException e) {
-                        assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
-                        return false;
-                    }
-                });
+        await(() -> {
+            try {
+                return result.add(call.get());
+            } catch (StatusRuntimeException e) {
+                assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+                return false;
+            }
+        });
         return result.get(0);
     }
 }

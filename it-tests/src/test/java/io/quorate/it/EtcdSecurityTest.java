@@ -170,11 +170,10 @@ class EtcdSecurityTest {
                 }
             }
             for (Optional<KvTls> refused : List.of(withoutCertificate(), Optional.<KvTls>empty())) {
-                assertThatThrownBy(
-                                () ->
-                                        cluster.client(0, refused)
-                                                .with("token", writer.secret())
-                                                .put("a", "1"))
+                assertThatThrownBy(() ->
+                                cluster.client(0, refused)
+                                        .with("token", writer.secret())
+                                        .put("a", "1"))
                         .isInstanceOf(StatusRuntimeException.class);
             }
             assertThat(reader.from("a").getCount()).isZero();

@@ -107,12 +107,11 @@ class EtcdUsersTest {
             root.put("a", "secret");
             assertThat(watch.next().getCancelReason()).endsWith("permission denied");
 
-            assertThatThrownBy(
-                            () ->
-                                    auth(
-                                            root,
-                                            "UserDelete",
-                                            AuthUserDeleteRequest.newBuilder().setName("root")))
+            assertThatThrownBy(() ->
+                            auth(
+                                    root,
+                                    "UserDelete",
+                                    AuthUserDeleteRequest.newBuilder().setName("root")))
                     .hasMessageEndingWith("invalid auth management");
             auth(root, "AuthDisable", AuthDisableRequest.newBuilder());
             cluster.client(2).put("b", "3");

@@ -38,14 +38,13 @@ class EventLogTest {
             group.stop(1);
 
             assertThat(log.of("leader_changed"))
-                    .anySatisfy(
-                            line ->
-                                    assertThat(line.fields())
-                                            .containsEntry("node", 1)
-                                            .containsEntry("group", 0)
-                                            .containsEntry("term", status.epoch())
-                                            .containsEntry("leader", leader)
-                                            .containsKey("position"));
+                    .anySatisfy(line ->
+                            assertThat(line.fields())
+                                    .containsEntry("node", 1)
+                                    .containsEntry("group", 0)
+                                    .containsEntry("term", status.epoch())
+                                    .containsEntry("leader", leader)
+                                    .containsKey("position"));
             assertThat(log.of("started")).hasSize(3);
             assertThat(log.of("membership_changed")).isNotEmpty();
             assertThat(log.of("snapshot_taken")).isNotEmpty();

@@ -269,10 +269,8 @@ class ExistingDataTest {
             Backups.salvage(salvage, group.log(1));
 
             // The log still begins at position 1, but an empty state is not the one before that.
-            assertThatThrownBy(
-                            () ->
-                                    Backups.salvageAt(
-                                            folder.resolve("early"), position - 1, group.log(1)))
+            assertThatThrownBy(() ->
+                            Backups.salvageAt(folder.resolve("early"), position - 1, group.log(1)))
                     .hasMessageContaining("is not in these files");
         }
         for (Map.Entry<Path, String> saved : Map.of(backup, "olda", salvage, "oldab").entrySet()) {
@@ -358,25 +356,20 @@ class ExistingDataTest {
     void aVoterThatCannotCompareDoesNotVouchForAFounder() throws Exception {
         try (DiskGroup group = new DiskGroup(folder, "raft", false, PlainLetters::new)) {
             group.start(3);
-            group.use(
-                    database ->
-                            new PlainLetters(database) {
-                                @Override
-                                public synchronized void writeCanonical(DataOutputStream out)
-                                        throws IOException {
-                                    throw new IOException("unreadable");
-                                }
-                            });
+            group.use(database ->
+                    new PlainLetters(database) {
+                        @Override
+                        public synchronized void writeCanonical(DataOutputStream out)
+                                throws IOException {
+                            throw new IOException("unreadable");
+                        }
+                    });
             group.start(2);
             group.replica(3).found();
 
-            await(
-                    () ->
-                            group.replica(3).concerns().stream()
-                                    .anyMatch(
-                                            each ->
-                                                    each.message()
-                                                            .contains("until it has compared")));
+            await(() ->
+                    group.replica(3).concerns().stream()
+                            .anyMatch(each -> each.message().contains("until it has compared")));
             assertThat(group.replica(3).engine().status().applied()).isZero();
             group.start(1);
             assertThat(group.submit(3, "a")).isEqualTo("a");

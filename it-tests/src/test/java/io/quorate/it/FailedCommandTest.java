@@ -113,13 +113,12 @@ class FailedCommandTest {
             throws IOException {
         CompletableFuture<Void> gate = new CompletableFuture<>();
         try (BrittleGroup group = new BrittleGroup(folder, engine, kind)) {
-            group.begin(
-                    step -> {
-                        if (step.equals("gate")) {
-                            gate.join();
-                        }
-                        FAULTY.run(step);
-                    });
+            group.begin(step -> {
+                if (step.equals("gate")) {
+                    gate.join();
+                }
+                FAULTY.run(step);
+            });
             List<String> good = List.of("a", "gate", "b", "c", "d", "e");
             ReadMode stale = new ReadMode.Stale(Duration.ofHours(1));
             List<CompletableFuture<Void>> readers =
@@ -139,14 +138,13 @@ class FailedCommandTest {
                 gate.complete(null);
             }
 
-            results.forEach(
-                    (command, result) -> {
-                        if (good.contains(command)) {
-                            assertThat(join(result)).endsWith("#" + (good.indexOf(command) + 1));
-                        } else {
-                            rejectionOf(result);
-                        }
-                    });
+            results.forEach((command, result) -> {
+                if (good.contains(command)) {
+                    assertThat(join(result)).endsWith("#" + (good.indexOf(command) + 1));
+                } else {
+                    rejectionOf(result);
+                }
+            });
             readers.forEach(NodeCluster::join);
             // The timer of a rejected command would fire no later than this one.
             join(group.submit(2, "f|tick"));
@@ -263,13 +261,12 @@ class FailedCommandTest {
         List<String> steps = new CopyOnWriteArrayList<>();
         try (BrittleGroup group = new BrittleGroup(folder, "raft", Brittle.MEMORY)) {
             group.list(1);
-            group.begin(
-                    step -> {
-                        steps.add(step);
-                        if (step.equals("no")) {
-                            throw new IllegalStateException();
-                        }
-                    });
+            group.begin(step -> {
+                steps.add(step);
+                if (step.equals("no")) {
+                    throw new IllegalStateException();
+                }
+            });
             steps.clear();
 
             rejectionOf(group.submit(1, "no"));
@@ -287,13 +284,11 @@ class FailedCommandTest {
     void theOperatorCanRejectACommandThatFillsEveryDisk(String engine, Brittle kind)
             throws IOException {
         try (BrittleGroup group = new BrittleGroup(folder, engine, kind)) {
-            group.begin(
-                    step -> {
-                        if (step.equals("endless")) {
-                            throw new UncheckedIOException(
-                                    new IOException("No space left on device"));
-                        }
-                    });
+            group.begin(step -> {
+                if (step.equals("endless")) {
+                    throw new UncheckedIOException(new IOException("No space left on device"));
+                }
+            });
             CompletableFuture<String> result = group.submit(1, "endless");
             await("the wait", () -> group.failedAt(2).pending().isPresent());
             long position = group.failedAt(2).pending().orElseThrow().position();
@@ -357,17 +352,16 @@ class FailedCommandTest {
     void aFloodIsShedAndDoesNotKeepASlowStateLoading() throws IOException {
         AtomicInteger loads = new AtomicInteger();
         try (BrittleGroup group = new BrittleGroup(folder, "raft", Brittle.MEMORY)) {
-            group.begin(
-                    step -> {
-                        if (step.equals(":load")) {
-                            loads.incrementAndGet();
-                            long end = System.nanoTime() + Duration.ofSeconds(1).toNanos();
-                            while (System.nanoTime() - end < 0) {
-                                LockSupport.parkNanos(end - System.nanoTime());
-                            }
-                        }
-                        FAULTY.run(step);
-                    });
+            group.begin(step -> {
+                if (step.equals(":load")) {
+                    loads.incrementAndGet();
+                    long end = System.nanoTime() + Duration.ofSeconds(1).toNanos();
+                    while (System.nanoTime() - end < 0) {
+                        LockSupport.parkNanos(end - System.nanoTime());
+                    }
+                }
+                FAULTY.run(step);
+            });
             Map<String, CompletionStage<String>> results = new LinkedHashMap<>();
             for (int i = 0; i < 200; i++) {
                 String command = (i % 2 == 0 ? "bad " : "good ") + i;
@@ -376,17 +370,16 @@ class FailedCommandTest {
 
             List<String> expected = new ArrayList<>(List.of("a"));
             List<String> shed = new ArrayList<>();
-            results.forEach(
-                    (command, result) -> {
-                        Throwable failure = join(result.handle((value, thrown) -> thrown));
-                        if (failure == null) {
-                            expected.add(command);
-                        } else if (isOverloaded(failure)) {
-                            shed.add(command);
-                        } else {
-                            assertThat(rejectionOf(result)).hasMessage(command);
-                        }
-                    });
+            results.forEach((command, result) -> {
+                Throwable failure = join(result.handle((value, thrown) -> thrown));
+                if (failure == null) {
+                    expected.add(command);
+                } else if (isOverloaded(failure)) {
+                    shed.add(command);
+                } else {
+                    assertThat(rejectionOf(result)).hasMessage(command);
+                }
+            });
 
             assertThat(loads).hasValueLessThan(3 * 25);
             assertThat(shed).hasSizeGreaterThan(100);

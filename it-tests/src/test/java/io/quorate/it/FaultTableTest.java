@@ -139,15 +139,10 @@ class FaultTableTest {
         assertThat(rows.stream().map(row -> row.get(0)))
                 .containsExactlyInAnyOrderElementsOf(PLACES.keySet());
         return rows.stream()
-                .flatMap(
-                        row ->
-                                Stream.of(true, false)
-                                        .map(
-                                                isOnNode ->
-                                                        Arguments.of(
-                                                                row.get(0),
-                                                                row.subList(1, 4),
-                                                                isOnNode)));
+                .flatMap(row ->
+                        Stream.of(true, false)
+                                .map(isOnNode ->
+                                        Arguments.of(row.get(0), row.subList(1, 4), isOnNode)));
     }
 
     /** The engines take turns, so that each place meets both under each host. */
@@ -298,11 +293,10 @@ class FaultTableTest {
         Replica replica = start(new FaultyCode.Typed(fault));
         AtomicInteger events = new AtomicInteger();
         replica.engine()
-                .addListener(
-                        event -> {
-                            events.incrementAndGet();
-                            fault.at("listener");
-                        });
+                .addListener(event -> {
+                    events.incrementAndGet();
+                    fault.at("listener");
+                });
         fault.arm("listener");
         for (int i = 0; i < 2; i++) {
             int before = events.get();
@@ -380,10 +374,9 @@ class FaultTableTest {
                 replica.read(() -> 0)
                         .thenCompose(read -> replica.submit(COMMAND))
                         .toCompletableFuture();
-        await(
-                () ->
-                        replica.failure().isPresent()
-                                || (served.isDone() && !served.isCompletedExceptionally()));
+        await(() ->
+                replica.failure().isPresent()
+                        || (served.isDone() && !served.isCompletedExceptionally()));
         if (replica.failure().isEmpty()) {
             return effect;
         }

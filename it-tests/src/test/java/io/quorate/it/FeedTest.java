@@ -141,10 +141,8 @@ class FeedTest {
                     .isInstanceOf(PlaceGoneException.class);
 
             CompletableFuture<?> load =
-                    CompletableFuture.runAsync(
-                            () ->
-                                    IntStream.range(0, 60)
-                                            .forEach(i -> group.submit(1, "" + i % 10)));
+                    CompletableFuture.runAsync(() ->
+                            IntStream.range(0, 60).forEach(i -> group.submit(1, "" + i % 10)));
             Map<Position, String> seen = new HashMap<>();
             do {
                 Positioned<String> read =
@@ -157,27 +155,22 @@ class FeedTest {
             Positioned<String> last =
                     join(replica.readWithPosition(() -> DiskLetters.textOf(state)));
             assertThat(last.value()).hasSize(62);
-            seen.forEach(
-                    (position, text) -> {
-                        FeedReader<Bytes, Bytes> reader =
-                                FeedReader.of(group.replica(2).feed(FeedPlace.after(position)));
-                        if (last.position().isAfter(position)) {
-                            reader.upTo(last.position());
-                        }
-                        assertThat(
-                                        text
-                                                + reader.events.stream()
-                                                        .map(
-                                                                event ->
-                                                                        ((FeedEvent.Command<
-                                                                                                Bytes,
-                                                                                                Bytes>)
-                                                                                        event)
-                                                                                .command()
-                                                                                .toUtf8())
-                                                        .collect(Collectors.joining()))
-                                .isEqualTo(last.value());
-                    });
+            seen.forEach((position, text) -> {
+                FeedReader<Bytes, Bytes> reader =
+                        FeedReader.of(group.replica(2).feed(FeedPlace.after(position)));
+                if (last.position().isAfter(position)) {
+                    reader.upTo(last.position());
+                }
+                assertThat(
+                                text
+                                        + reader.events.stream()
+                                                .map(event ->
+                                                        ((FeedEvent.Command<Bytes, Bytes>) event)
+                                                                .command()
+                                                                .toUtf8())
+                                                .collect(Collectors.joining()))
+                        .isEqualTo(last.value());
+            });
         }
     }
 
@@ -290,11 +283,10 @@ class FeedTest {
             Positioned<String> read =
                     join(
                             group.replica(1)
-                                    .readWithPosition(
-                                            () ->
-                                                    group.submit(1, "b")
-                                                            + " "
-                                                            + DiskLetters.textOf(state)));
+                                    .readWithPosition(() ->
+                                            group.submit(1, "b")
+                                                    + " "
+                                                    + DiskLetters.textOf(state)));
 
             assertThat(read.value()).isEqualTo("ab a");
         }

@@ -58,11 +58,9 @@ final class FileJournal implements DurableStateMachine {
     @Override
     public synchronized void commit(long position, Map<Bytes, Optional<Bytes>> sessionRows) {
         state.setProperty("position", Long.toString(position));
-        sessionRows.forEach(
-                (key, value) ->
-                        state.compute(
-                                ROW + key.toHex(),
-                                (any, old) -> value.map(Bytes::toHex).orElse(null)));
+        sessionRows.forEach((key, value) ->
+                state.compute(
+                        ROW + key.toHex(), (any, old) -> value.map(Bytes::toHex).orElse(null)));
         storeIn(folder);
         if (diesAfterCommit) {
             throw new IllegalStateException("died on purpose");
@@ -74,11 +72,8 @@ final class FileJournal implements DurableStateMachine {
         Map<Bytes, Bytes> rows = new HashMap<>();
         state.stringPropertyNames().stream()
                 .filter(name -> name.startsWith(ROW))
-                .forEach(
-                        name ->
-                                rows.put(
-                                        hex(name.substring(ROW.length())),
-                                        hex(state.getProperty(name))));
+                .forEach(name ->
+                        rows.put(hex(name.substring(ROW.length())), hex(state.getProperty(name))));
         return rows;
     }
 

@@ -131,12 +131,9 @@ class GroupAdminTest {
             await(() -> group.replica(3).failure().isPresent());
             assertThat(group.replica(3).failure()).containsInstanceOf(ConsensusError.Amnesia.class);
             assertThat(group.journal(3).commands).isEmpty();
-            await(
-                    () ->
-                            group.replica(1).concerns().stream()
-                                    .anyMatch(
-                                            concern ->
-                                                    concern.message().contains("cluster replace")));
+            await(() ->
+                    group.replica(1).concerns().stream()
+                            .anyMatch(concern -> concern.message().contains("cluster replace")));
 
             CompletionStage<Membership> replaced = group.replica(2).admin().replace(THREE);
             await(() -> join(group.replica(1).admin().members()).learners().contains(THREE));
@@ -167,17 +164,11 @@ class GroupAdminTest {
             isPlain.set(true);
             group.start(2);
             isPlain.set(false);
-            await(
-                    () ->
-                            Stream.of(1, 3)
-                                    .anyMatch(
-                                            id ->
-                                                    !(join(
-                                                                    group.replica(id)
-                                                                            .propose(
-                                                                                    Bytes.utf8(
-                                                                                            "a")))
-                                                            instanceof ProposalResult.Refused)));
+            await(() ->
+                    Stream.of(1, 3)
+                            .anyMatch(id ->
+                                    !(join(group.replica(id).propose(Bytes.utf8("a")))
+                                            instanceof ProposalResult.Refused)));
             assertThat(group.commandsAt(2)).containsExactly("a");
             group.stop(3);
             join(admin.demote(THREE));

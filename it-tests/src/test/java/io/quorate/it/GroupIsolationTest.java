@@ -98,15 +98,14 @@ class GroupIsolationTest {
             cluster.replica(1, 1).close();
         }
         IntStream.of(1, 2, 3)
-                .forEach(
-                        id ->
-                                cluster.node(id)
-                                        .add(
-                                                0,
-                                                cluster.members(1, 2, 3),
-                                                new Sink(() -> {}),
-                                                engine,
-                                                Map.of()));
+                .forEach(id ->
+                        cluster.node(id)
+                                .add(
+                                        0,
+                                        cluster.members(1, 2, 3),
+                                        new Sink(() -> {}),
+                                        engine,
+                                        Map.of()));
 
         for (int i = 0; i < 76; i++) {
             join(cluster.replica(1, 0).submit(LARGE));
@@ -218,12 +217,11 @@ class GroupIsolationTest {
 
         ReplicaNode third = cluster.start(3);
         IntStream.range(0, 12)
-                .forEach(
-                        group ->
-                                third.add(
-                                        group,
-                                        cluster.members(1, 2, 3),
-                                        new Sink(group < 6 ? gate::join : () -> {})));
+                .forEach(group ->
+                        third.add(
+                                group,
+                                cluster.members(1, 2, 3),
+                                new Sink(group < 6 ? gate::join : () -> {})));
 
         try {
             await("node 3 to get leaderships", () -> third.status().leading() >= 2);
@@ -243,10 +241,9 @@ class GroupIsolationTest {
         join(cluster.replica(1, 0).engine().snapshot());
         cluster.replica(1, 0).close();
         Sink broken =
-                new Sink(
-                        () -> {
-                            throw new NoClassDefFoundError("missing on purpose");
-                        });
+                new Sink(() -> {
+                    throw new NoClassDefFoundError("missing on purpose");
+                });
 
         assertThatThrownBy(() -> cluster.node(1).open(0, broken))
                 .hasStackTraceContaining("missing on purpose");
@@ -264,16 +261,13 @@ class GroupIsolationTest {
                         .add(
                                 0,
                                 cluster.members(1, 2, 3),
-                                new Sink(
-                                        () -> {
-                                            throw new UncheckedIOException(
-                                                    new IOException("broken on purpose"));
-                                        }));
+                                new Sink(() -> {
+                                    throw new UncheckedIOException(
+                                            new IOException("broken on purpose"));
+                                }));
         IntStream.of(2, 3)
-                .forEach(
-                        id ->
-                                cluster.node(id)
-                                        .add(0, cluster.members(1, 2, 3), new Sink(() -> {})));
+                .forEach(id ->
+                        cluster.node(id).add(0, cluster.members(1, 2, 3), new Sink(() -> {})));
 
         join(cluster.replica(2, 0).submit(Bytes.utf8("a")));
 

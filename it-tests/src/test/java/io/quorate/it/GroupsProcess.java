@@ -73,12 +73,11 @@ final class GroupsProcess implements AutoCloseable {
         }
         results.forEach(result -> result.toCompletableFuture().join());
         return journals.entrySet().stream()
-                .map(
-                        group ->
-                                replica(group.getKey())
-                                        .read(group.getValue().commands::size)
-                                        .toCompletableFuture()
-                                        .join())
+                .map(group ->
+                        replica(group.getKey())
+                                .read(group.getValue().commands::size)
+                                .toCompletableFuture()
+                                .join())
                 .toList();
     }
 

@@ -238,18 +238,13 @@ class GroupsTest {
         assertThat(cluster.node(1).groups()).containsExactly(0, 1, 2, 3);
         assertThat(cluster.commandsAt(3, 2)).containsExactly("before 2", "changed");
         IntStream.of(0, 1, 3)
-                .forEach(
-                        group ->
-                                assertThat(cluster.commandsAt(1, group))
-                                        .containsExactly("before " + group));
+                .forEach(group ->
+                        assertThat(cluster.commandsAt(1, group))
+                                .containsExactly("before " + group));
         assertThat(
                         IntStream.range(0, 4)
-                                .mapToObj(
-                                        group ->
-                                                cluster.replica(3, group)
-                                                        .engine()
-                                                        .status()
-                                                        .engine()))
+                                .mapToObj(group ->
+                                        cluster.replica(3, group).engine().status().engine()))
                 .containsExactly("raft", "paxos", "paxos", "paxos");
     }
 
@@ -380,30 +375,28 @@ class GroupsTest {
         cluster.node(leader).changeMembers(7, withoutLeader, NodeCluster.PATIENCE);
         cluster.node(follower).changeMembers(7, withoutLeader, NodeCluster.PATIENCE);
 
-        assertThatThrownBy(
-                        () ->
-                                cluster.node(follower)
-                                        .changeMembers(
-                                                7,
-                                                new MembershipChange(
-                                                        withoutLeader.expectedVersion(),
-                                                        cluster.members(last)),
-                                                NodeCluster.PATIENCE))
+        assertThatThrownBy(() ->
+                        cluster.node(follower)
+                                .changeMembers(
+                                        7,
+                                        new MembershipChange(
+                                                withoutLeader.expectedVersion(),
+                                                cluster.members(last)),
+                                        NodeCluster.PATIENCE))
                 .isInstanceOfSatisfying(
                         ConsensusException.class,
                         e ->
                                 assertThat(e.error())
                                         .isInstanceOf(ConsensusError.StaleMembership.class));
         assertThat(cluster.commandsAt(follower, 7)).isEmpty();
-        assertThatThrownBy(
-                        () ->
-                                cluster.node(follower)
-                                        .changeMembers(
-                                                7,
-                                                new MembershipChange(
-                                                        versionAt(follower),
-                                                        cluster.members(follower, last, 4)),
-                                                NodeCluster.PATIENCE))
+        assertThatThrownBy(() ->
+                        cluster.node(follower)
+                                .changeMembers(
+                                        7,
+                                        new MembershipChange(
+                                                versionAt(follower),
+                                                cluster.members(follower, last, 4)),
+                                        NodeCluster.PATIENCE))
                 .isInstanceOfSatisfying(
                         ConsensusException.class,
                         e -> assertThat(e.error()).isInstanceOf(ConsensusError.Invalid.class));
@@ -455,14 +448,13 @@ class GroupsTest {
         join(cluster.submit(3, 7, "a"));
         cluster.node(3).destroy(7);
 
-        assertThatThrownBy(
-                        () ->
-                                cluster.node(3)
-                                        .join(
-                                                7,
-                                                cluster.members(1, 2),
-                                                new Journal(),
-                                                NodeCluster.PATIENCE))
+        assertThatThrownBy(() ->
+                        cluster.node(3)
+                                .join(
+                                        7,
+                                        cluster.members(1, 2),
+                                        new Journal(),
+                                        NodeCluster.PATIENCE))
                 .hasMessageContaining("remove it from the members first");
         assertThat(cluster.node(3).groups()).isEmpty();
     }
@@ -500,23 +492,16 @@ class GroupsTest {
                         "member",
                         () -> node.add(3, cluster.members(2), new Journal()));
 
-        calls.forEach(
-                (text, call) ->
-                        assertThatThrownBy(call::run)
-                                .hasMessageContaining(text)
-                                .isInstanceOfSatisfying(
-                                        ConsensusException.class,
-                                        e ->
-                                                assertThat(e.error())
-                                                        .isInstanceOf(
-                                                                ConsensusError.Invalid.class)));
-        assertThatThrownBy(
-                        () ->
-                                node.join(
-                                        3,
-                                        cluster.members(2),
-                                        new Journal(),
-                                        Duration.ofMillis(200)))
+        calls.forEach((text, call) ->
+                assertThatThrownBy(call::run)
+                        .hasMessageContaining(text)
+                        .isInstanceOfSatisfying(
+                                ConsensusException.class,
+                                e ->
+                                        assertThat(e.error())
+                                                .isInstanceOf(ConsensusError.Invalid.class)));
+        assertThatThrownBy(() ->
+                        node.join(3, cluster.members(2), new Journal(), Duration.ofMillis(200)))
                 .hasStackTraceContaining("no leader of group 3");
         assertThat(node.groups()).containsExactly(1, 2);
     }
@@ -536,14 +521,11 @@ class GroupsTest {
 
         assertThatThrownBy(() -> single.apply(cluster.folder(1)))
                 .hasMessageContaining("many-groups");
-        assertThatThrownBy(
-                        () ->
-                                ReplicaNode.builder(
-                                                NodeId.of(1),
-                                                cluster.members(1),
-                                                folder.resolve("single"))
-                                        .transport("inmemory")
-                                        .start())
+        assertThatThrownBy(() ->
+                        ReplicaNode.builder(
+                                        NodeId.of(1), cluster.members(1), folder.resolve("single"))
+                                .transport("inmemory")
+                                .start())
                 .hasMessageContaining("raft");
     }
 }

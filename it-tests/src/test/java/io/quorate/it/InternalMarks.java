@@ -45,9 +45,8 @@ final class InternalMarks {
         String folder = binaryName.substring(0, binaryName.lastIndexOf('.'));
         return !markedIn(folder + ".package-info").isEmpty()
                 || markedIn(binaryName).stream()
-                        .anyMatch(
-                                marked ->
-                                        (binaryName + "$").startsWith(folder + "." + marked + "$"));
+                        .anyMatch(marked ->
+                                (binaryName + "$").startsWith(folder + "." + marked + "$"));
     }
 
     /**
@@ -92,13 +91,8 @@ final class InternalMarks {
             TreePath root = new TreePath(unit);
             collect(Trees.instance(task), new TreePath(root, unit.getPackage()), "", marked);
             unit.getTypeDecls()
-                    .forEach(
-                            type ->
-                                    collect(
-                                            Trees.instance(task),
-                                            new TreePath(root, type),
-                                            "",
-                                            marked));
+                    .forEach(type ->
+                            collect(Trees.instance(task), new TreePath(root, type), "", marked));
             return marked;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -113,9 +107,8 @@ final class InternalMarks {
         }
         if (path.getLeaf() instanceof ClassTree type) {
             type.getMembers()
-                    .forEach(
-                            member ->
-                                    collect(trees, new TreePath(path, member), name + "$", marked));
+                    .forEach(member ->
+                            collect(trees, new TreePath(path, member), name + "$", marked));
         }
     }
 

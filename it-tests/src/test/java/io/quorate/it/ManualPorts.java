@@ -114,17 +114,16 @@ record ManualPorts(int first, ServerSocket claim) {
     /** The text of a page with the ports of this run, and this machine in place of others. */
     String ofThisRun(String text) {
         return NUMBER.matcher(text.replace("db1,db2,db3", "127.0.0.2,127.0.0.1,127.0.0.3"))
-                .replaceAll(
-                        number -> {
-                            int port = Integer.parseInt(number.group());
-                            for (int kind = 0; kind < KINDS.size(); kind++) {
-                                int at = port - KINDS.get(kind);
-                                if (at >= 0 && at < EACH) {
-                                    return "" + (first + kind * EACH + at);
-                                }
-                            }
-                            return number.group();
-                        });
+                .replaceAll(number -> {
+                    int port = Integer.parseInt(number.group());
+                    for (int kind = 0; kind < KINDS.size(); kind++) {
+                        int at = port - KINDS.get(kind);
+                        if (at >= 0 && at < EACH) {
+                            return "" + (first + kind * EACH + at);
+                        }
+                    }
+                    return number.group();
+                });
     }
 
     /** Writes the command that the manual calls. */

@@ -67,10 +67,9 @@ class ManualSoakIT {
         return ManualPage.ofProject().stream()
                 .filter(page -> !page.ofKind(ManualPage.SLOW).isEmpty())
                 // Tests call no cloud.
-                .filter(
-                        page ->
-                                page.ofKind(ManualPage.SLOW).stream()
-                                        .noneMatch(block -> block.code().contains("s3://")))
+                .filter(page ->
+                        page.ofKind(ManualPage.SLOW).stream()
+                                .noneMatch(block -> block.code().contains("s3://")))
                 .map(ManualPage::name)
                 .filter(name -> name.matches(System.getProperty("quorate.pages", ".*")));
     }

@@ -222,10 +222,8 @@ class ManualTest {
                 if (SETTING.matcher(name).matches()) {
                     assertThat(
                                     settings.stream()
-                                            .anyMatch(
-                                                    key ->
-                                                            key.equals(name)
-                                                                    || key.startsWith(name + ".")))
+                                            .anyMatch(key ->
+                                                    key.equals(name) || key.startsWith(name + ".")))
                             .as("%s: %s", page.name(), name)
                             .isTrue();
                 }

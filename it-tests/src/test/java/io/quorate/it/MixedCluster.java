@@ -159,14 +159,9 @@ final class MixedCluster implements AutoCloseable {
     /** Makes a node the leader of all namespaces. */
     void elect(int node) {
         written.keySet()
-                .forEach(
-                        namespace ->
-                                eventually(
-                                        "cluster",
-                                        "transfer-leader",
-                                        "" + node,
-                                        "--namespace",
-                                        namespace));
+                .forEach(namespace ->
+                        eventually(
+                                "cluster", "transfer-leader", "" + node, "--namespace", namespace));
     }
 
     /** Writes at one node, which must forward unless it leads. */
@@ -177,27 +172,21 @@ final class MixedCluster implements AutoCloseable {
             await(
                     "a write at node " + node,
                     () ->
-                            succeeds(
-                                    () -> {
-                                        try (KvClient client = client(node, namespace)) {
-                                            client.now()
-                                                    .put(
-                                                            "default",
-                                                            Bytes.utf8(key),
-                                                            Bytes.utf8(key));
-                                        }
-                                    }));
+                            succeeds(() -> {
+                                try (KvClient client = client(node, namespace)) {
+                                    client.now().put("default", Bytes.utf8(key), Bytes.utf8(key));
+                                }
+                            }));
         }
         String key = "key" + written.get("default");
         await(
                 "a Redis write at node " + node,
                 () ->
-                        succeeds(
-                                () -> {
-                                    try (Jedis redis = redis(node)) {
-                                        redis.sadd("keys", key);
-                                    }
-                                }));
+                        succeeds(() -> {
+                            try (Jedis redis = redis(node)) {
+                                redis.sadd("keys", key);
+                            }
+                        }));
         EtcdClient etcd = new EtcdClient(address(node, "etcd_address"), Optional.empty());
         try {
             await("an etcd write at node " + node, () -> succeeds(() -> etcd.put(key, key)));
@@ -212,14 +201,13 @@ final class MixedCluster implements AutoCloseable {
         await(
                 "a Redis write to " + namespace + " at node " + node,
                 () ->
-                        succeeds(
-                                () -> {
-                                    try (Jedis redis = redis(node)) {
-                                        redis.auth(namespace + ".default", "any");
-                                        redis.sadd("members", member);
-                                        members.addAll(redis.smembers("members"));
-                                    }
-                                }));
+                        succeeds(() -> {
+                            try (Jedis redis = redis(node)) {
+                                redis.auth(namespace + ".default", "any");
+                                redis.sadd("members", member);
+                                members.addAll(redis.smembers("members"));
+                            }
+                        }));
         return members;
     }
 
@@ -254,29 +242,25 @@ final class MixedCluster implements AutoCloseable {
 
     /** Checks that all replicas have equal digests, and that a node has all that was written. */
     void checkAt(int node) {
-        written.forEach(
-                (namespace, count) -> {
-                    eventually("cluster", "digest", "--namespace", namespace);
-                    await(
-                            "a read at node " + node,
-                            () ->
-                                    succeeds(
-                                            () -> {
-                                                try (KvClient client = client(node, namespace)) {
-                                                    for (String key : keys(count)) {
-                                                        assertThat(
-                                                                        client.now()
-                                                                                .get(
-                                                                                        "default",
-                                                                                        Bytes.utf8(
-                                                                                                key),
-                                                                                        ReadMode
-                                                                                                .LINEARIZABLE))
-                                                                .contains(Bytes.utf8(key));
-                                                    }
-                                                }
-                                            }));
-                });
+        written.forEach((namespace, count) -> {
+            eventually("cluster", "digest", "--namespace", namespace);
+            await(
+                    "a read at node " + node,
+                    () ->
+                            succeeds(() -> {
+                                try (KvClient client = client(node, namespace)) {
+                                    for (String key : keys(count)) {
+                                        assertThat(
+                                                        client.now()
+                                                                .get(
+                                                                        "default",
+                                                                        Bytes.utf8(key),
+                                                                        ReadMode.LINEARIZABLE))
+                                                .contains(Bytes.utf8(key));
+                                    }
+                                }
+                            }));
+        });
         List<String> keys = keys(written.get("default"));
         try (Jedis redis = redis(node)) {
             assertThat(redis.smembers("keys")).containsExactlyInAnyOrderElementsOf(keys);

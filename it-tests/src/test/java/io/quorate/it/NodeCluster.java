@@ -141,11 +141,10 @@ final class NodeCluster implements AutoCloseable {
         await(
                 "a leader of group " + group,
                 () -> {
-                    nodes.forEach(
-                            (id, node) ->
-                                    node.replica(group)
-                                            .filter(replica -> replica.engine().status().leading())
-                                            .ifPresent(replica -> leader.set(id)));
+                    nodes.forEach((id, node) ->
+                            node.replica(group)
+                                    .filter(replica -> replica.engine().status().leading())
+                                    .ifPresent(replica -> leader.set(id)));
                     return leader.get() > 0;
                 });
         return leader.get();
@@ -159,18 +158,16 @@ final class NodeCluster implements AutoCloseable {
                     () ->
                             nodes.values().stream()
                                     .map(ReplicaNode::status)
-                                    .allMatch(
-                                            status ->
-                                                    status.asleep() == status.open()
-                                                            && status.leaderless() == 0));
+                                    .allMatch(status ->
+                                            status.asleep() == status.open()
+                                                    && status.leaderless() == 0));
         } catch (AssertionError e) {
             throw new AssertionError(
                     nodes.values().stream()
-                            .flatMap(
-                                    node ->
-                                            node.groups().stream()
-                                                    .limit(4)
-                                                    .flatMap(group -> node.replica(group).stream()))
+                            .flatMap(node ->
+                                    node.groups().stream()
+                                            .limit(4)
+                                            .flatMap(group -> node.replica(group).stream()))
                             .map(replica -> replica.engine().explain())
                             .collect(Collectors.joining("\n")),
                     e);

@@ -124,19 +124,15 @@ class NodeReplacementTest {
         List<Member> listed = new ArrayList<>(cluster.members(1, 2));
         listed.add(Member.voter(NEW, address));
         cluster.startListing(4, listed);
-        assertThatThrownBy(
-                        () ->
-                                replace(
-                                        groups,
-                                        status -> {
-                                            if (groups.stream()
-                                                    .noneMatch(
-                                                            group ->
-                                                                    members(1, group)
-                                                                            .contains(LOST))) {
-                                                throw new CancellationException();
-                                            }
-                                        }))
+        assertThatThrownBy(() ->
+                        replace(
+                                groups,
+                                status -> {
+                                    if (groups.stream()
+                                            .noneMatch(group -> members(1, group).contains(LOST))) {
+                                        throw new CancellationException();
+                                    }
+                                }))
                 .isInstanceOf(CancellationException.class);
         cluster.stop(4);
         cluster.startListing(4, listed);
@@ -197,15 +193,14 @@ class NodeReplacementTest {
 
     /** Ends the replacement of node 3 in group 0 by an exception, at a step. */
     private void replaceUntil(Step last) {
-        assertThatThrownBy(
-                        () ->
-                                replace(
-                                        Set.of(0),
-                                        status -> {
-                                            if (status.running().containsValue(last)) {
-                                                throw new CancellationException();
-                                            }
-                                        }))
+        assertThatThrownBy(() ->
+                        replace(
+                                Set.of(0),
+                                status -> {
+                                    if (status.running().containsValue(last)) {
+                                        throw new CancellationException();
+                                    }
+                                }))
                 .isInstanceOf(CancellationException.class);
     }
 
@@ -367,15 +362,14 @@ class NodeReplacementTest {
                 .isEqualTo(Map.of(0, Reason.NODE_ALIVE));
 
         assertThat(members(1, 0).members()).isEqualTo(cluster.members(1, 2, 3));
-        assertThatThrownBy(
-                        () ->
-                                cluster.node(3)
-                                        .replace(
-                                                LOST,
-                                                Set.of(0),
-                                                group -> cluster.newJournal(3, group),
-                                                PATIENCE,
-                                                status -> {}))
+        assertThatThrownBy(() ->
+                        cluster.node(3)
+                                .replace(
+                                        LOST,
+                                        Set.of(0),
+                                        group -> cluster.newJournal(3, group),
+                                        PATIENCE,
+                                        status -> {}))
                 .isInstanceOf(ConsensusException.class)
                 .hasMessageContaining("new ID");
     }

@@ -31,13 +31,12 @@ final class NotesProcess {
         try (Replica replica = start(1, notes, arguments)) {
             new BufferedReader(new InputStreamReader(System.in, UTF_8))
                     .lines()
-                    .forEach(
-                            note ->
-                                    System.out.println(
-                                            replica.typed(notes)
-                                                    .submit(note)
-                                                    .toCompletableFuture()
-                                                    .join()));
+                    .forEach(note ->
+                            System.out.println(
+                                    replica.typed(notes)
+                                            .submit(note)
+                                            .toCompletableFuture()
+                                            .join()));
         }
     }
 

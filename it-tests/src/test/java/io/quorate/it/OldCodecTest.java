@@ -156,10 +156,8 @@ class OldCodecTest {
     }
 
     private void assertAllCount(long count) {
-        tills.forEach(
-                (id, till) ->
-                        assertThat(join(group.replica(id).read(() -> till.count)))
-                                .isEqualTo(count));
+        tills.forEach((id, till) ->
+                assertThat(join(group.replica(id).read(() -> till.count))).isEqualTo(count));
     }
 
     /**

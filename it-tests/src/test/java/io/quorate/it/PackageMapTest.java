@@ -85,10 +85,9 @@ class PackageMapTest {
     void largePackagesSayWhereToBeginAndGroupTheirClasses() {
         assertThat(PACKAGES)
                 .filteredOn(each -> each.classes().size() >= LARGE)
-                .filteredOn(
-                        each ->
-                                !each.comment().matches("(?s).*[Bb]egins? at .*")
-                                        || !each.comment().contains("<li>"))
+                .filteredOn(each ->
+                        !each.comment().matches("(?s).*[Bb]egins? at .*")
+                                || !each.comment().contains("<li>"))
                 .extracting(MainPackage::folder)
                 .as("large packages whose comment lacks 'Begin at' or a list")
                 .isEmpty();

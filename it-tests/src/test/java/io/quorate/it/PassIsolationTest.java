@@ -141,16 +141,15 @@ class PassIsolationTest {
     /** Submits a command at each group but the culprit. The stage completes with their results. */
     private CompletionStage<Void> round(int culprit, Runnable ofCulprit) {
         List<CompletableFuture<String>> results = new ArrayList<>();
-        Burst.run(
-                () -> {
-                    for (int group = 0; group < GROUPS; group++) {
-                        if (group == culprit) {
-                            ofCulprit.run();
-                        } else {
-                            results.add(submit(group, "a").toCompletableFuture());
-                        }
-                    }
-                });
+        Burst.run(() -> {
+            for (int group = 0; group < GROUPS; group++) {
+                if (group == culprit) {
+                    ofCulprit.run();
+                } else {
+                    results.add(submit(group, "a").toCompletableFuture());
+                }
+            }
+        });
         return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new));
     }
 

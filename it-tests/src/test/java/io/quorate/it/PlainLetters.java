@@ -62,11 +62,9 @@ class PlainLetters implements DurableStateMachine, CanonicalState {
     @Override
     public synchronized void commit(long position, Map<Bytes, Optional<Bytes>> sessionRows) {
         rows.put(POSITION, Long.toString(position));
-        sessionRows.forEach(
-                (key, value) ->
-                        rows.compute(
-                                "#" + key.toHex(),
-                                (any, old) -> value.map(Bytes::toHex).orElse(null)));
+        sessionRows.forEach((key, value) ->
+                rows.compute(
+                        "#" + key.toHex(), (any, old) -> value.map(Bytes::toHex).orElse(null)));
         try {
             DurableFiles.write(file, lines(rows));
         } catch (IOException e) {

@@ -62,13 +62,12 @@ final class Quorate {
     static String eventually(String... arguments) {
         Result[] last = new Result[1];
         try {
-            Polling.await(
-                    () -> {
-                        last[0] = runHere(arguments);
-                        // A diverged replica may rebuild itself, so a later attempt would hide it.
-                        assertThat(last[0].out).doesNotContain("STATES DIFFER");
-                        return last[0].exit == 0;
-                    });
+            Polling.await(() -> {
+                last[0] = runHere(arguments);
+                // A diverged replica may rebuild itself, so a later attempt would hide it.
+                assertThat(last[0].out).doesNotContain("STATES DIFFER");
+                return last[0].exit == 0;
+            });
         } catch (AssertionError e) {
             throw new AssertionError(List.of(arguments) + ": " + last[0], e);
         }

@@ -138,13 +138,12 @@ final class RecordedApplication {
             try (OpenParts parts = new OpenParts()) {
                 action.accept(
                         MEMBERS.stream()
-                                .map(
-                                        member ->
-                                                replica(
-                                                        folder.resolve("replica-" + engine),
-                                                        member.id(),
-                                                        engine,
-                                                        parts))
+                                .map(member ->
+                                        replica(
+                                                folder.resolve("replica-" + engine),
+                                                member.id(),
+                                                engine,
+                                                parts))
                                 .toList());
             }
         }

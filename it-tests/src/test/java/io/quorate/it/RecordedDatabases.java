@@ -90,10 +90,9 @@ final class RecordedDatabases {
 
     private static List<Group> groups(Path folder) {
         return STORES.stream()
-                .flatMap(
-                        store ->
-                                RecordedApplication.ENGINES.stream()
-                                        .map(engine -> new Group(folder, store, engine)))
+                .flatMap(store ->
+                        RecordedApplication.ENGINES.stream()
+                                .map(engine -> new Group(folder, store, engine)))
                 .toList();
     }
 

@@ -92,12 +92,10 @@ final class RecordedLoad {
                     2,
                     transcript.stream()
                             .filter(OF_CONNECTION.asMatchPredicate().negate())
-                            .flatMap(
-                                    request ->
-                                            request.equals("flushall")
-                                                    ? Stream.of(request)
-                                                    : Stream.of(
-                                                            "multi", "del none", request, "exec"))
+                            .flatMap(request ->
+                                    request.equals("flushall")
+                                            ? Stream.of(request)
+                                            : Stream.of("multi", "del none", request, "exec"))
                             .toList());
         }
         luaCases();
@@ -108,9 +106,8 @@ final class RecordedLoad {
     /** What needs the newest versions. */
     void runNewest() throws IOException {
         serveBlocked(waiter -> waiter.blpop(0, "jobs"));
-        serveBlocked(
-                waiter ->
-                        waiter.blmove("jobs", "taken", ListDirection.LEFT, ListDirection.RIGHT, 0));
+        serveBlocked(waiter ->
+                waiter.blmove("jobs", "taken", ListDirection.LEFT, ListDirection.RIGHT, 0));
         subscribedClients();
         defragment();
         users();
@@ -200,14 +197,9 @@ final class RecordedLoad {
                 String driver = Files.readString(file.resolveSibling("driver.lua"));
                 Files.readAllLines(file).stream()
                         .filter(line -> line.matches("[^ #].*"))
-                        .forEach(
-                                line ->
-                                        mayBeRefused(
-                                                () ->
-                                                        redis.eval(
-                                                                driver,
-                                                                0,
-                                                                line.replace("<NL>", "\n"))));
+                        .forEach(line ->
+                                mayBeRefused(
+                                        () -> redis.eval(driver, 0, line.replace("<NL>", "\n"))));
             }
         }
     }
@@ -293,11 +285,10 @@ final class RecordedLoad {
                                     redis(
                                             node,
                                             IntStream.range(0, 40)
-                                                    .mapToObj(
-                                                            i ->
-                                                                    i % 2 == 0
-                                                                            ? "incr counter"
-                                                                            : "append text " + seed)
+                                                    .mapToObj(i ->
+                                                            i % 2 == 0
+                                                                    ? "incr counter"
+                                                                    : "append text " + seed)
                                                     .toList());
                                     etcd(node, new Random(100 + seed), 20);
                                 } catch (IOException e) {

@@ -95,31 +95,23 @@ class RejectedCommandTest {
 
             group.submit(1, "key", "!");
 
-            await(
-                    () ->
-                            Stream.of(1, 2, 3)
-                                            .filter(id -> group.replica(id).failure().isPresent())
-                                            .count()
-                                    >= 2);
+            await(() ->
+                    Stream.of(1, 2, 3).filter(id -> group.replica(id).failure().isPresent()).count()
+                            >= 2);
             assertThat(Stream.of(1, 2, 3).flatMap(id -> group.replica(id).failure().stream()))
-                    .allSatisfy(
-                            why ->
-                                    assertThat(why.message())
-                                            .contains(
-                                                    "no letter",
-                                                    "no command is lost",
-                                                    "change execute"));
+                    .allSatisfy(why ->
+                            assertThat(why.message())
+                                    .contains("no letter", "no command is lost", "change execute"));
             group.stop(1, 2, 3);
-            group.use(
-                    database ->
-                            new PlainLetters(database) {
-                                @Override
-                                public synchronized Bytes execute(Decision decision) {
-                                    return decision.command().toUtf8().equals("!")
-                                            ? Bytes.utf8("refused")
-                                            : super.execute(decision);
-                                }
-                            });
+            group.use(database ->
+                    new PlainLetters(database) {
+                        @Override
+                        public synchronized Bytes execute(Decision decision) {
+                            return decision.command().toUtf8().equals("!")
+                                    ? Bytes.utf8("refused")
+                                    : super.execute(decision);
+                        }
+                    });
             group.start(1, 2, 3);
             assertThat(join(group.submit(2, "key", "!"))).isEqualTo("refused");
             assertThat(group.submit(2, "b")).isEqualTo("ab");

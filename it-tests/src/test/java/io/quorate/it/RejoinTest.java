@@ -151,11 +151,10 @@ class RejoinTest {
     void aLeaderThatIsNotListedIsAsked() throws Exception {
         Set<NodeId> asked = ConcurrentHashMap.newKeySet();
         try (ReplicaGroup group =
-                filteredGroup(
-                        envelope -> {
-                            asked.add(envelope.to());
-                            return true;
-                        })) {
+                filteredGroup(envelope -> {
+                    asked.add(envelope.to());
+                    return true;
+                })) {
             group.start(1, 2, 3);
             join(group.at(3).submit("a"));
             group.stop(3);

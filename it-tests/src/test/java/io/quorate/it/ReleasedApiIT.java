@@ -90,13 +90,11 @@ class ReleasedApiIT {
             if (Files.isDirectory(module.getValue().resolve("src/main/java"))
                     && Files.isDirectory(target)) {
                 try (Stream<Path> files = Files.list(target)) {
-                    files.filter(
-                                    file ->
-                                            file.getFileName()
-                                                    .toString()
-                                                    .matches(
-                                                            module.getKey()
-                                                                    + "-[0-9.]+(-SNAPSHOT)?\\.jar"))
+                    files.filter(file ->
+                                    file.getFileName()
+                                            .toString()
+                                            .matches(
+                                                    module.getKey() + "-[0-9.]+(-SNAPSHOT)?\\.jar"))
                             .forEach(jar -> jars.add(new JApiCmpArchive(jar.toFile(), "")));
                 }
             }
@@ -146,10 +144,8 @@ class ReleasedApiIT {
     private static boolean wasHidden(JApiBehavior call) {
         return call.getAccessModifier()
                 .getOldModifier()
-                .filter(
-                        old ->
-                                old == AccessModifier.PRIVATE
-                                        || old == AccessModifier.PACKAGE_PROTECTED)
+                .filter(old ->
+                        old == AccessModifier.PRIVATE || old == AccessModifier.PACKAGE_PROTECTED)
                 .isPresent();
     }
 

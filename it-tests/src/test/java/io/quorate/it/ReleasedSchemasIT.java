@@ -51,10 +51,8 @@ class ReleasedSchemasIT {
                 .anyMatch(scope -> scope.startsWith("peer.thrift"));
         assertThat(
                         released.stream()
-                                .filter(
-                                        field ->
-                                                !present.contains(field)
-                                                        && !isRemoved(field, present)))
+                                .filter(field ->
+                                        !present.contains(field) && !isRemoved(field, present)))
                 .isEmpty();
     }
 
@@ -62,10 +60,9 @@ class ReleasedSchemasIT {
     private static boolean isRemoved(Field field, Set<Field> present) {
         return present.contains(new Field(field.scope, field.number, ""))
                 && present.stream()
-                        .noneMatch(
-                                other ->
-                                        other.scope.equals(field.scope)
-                                                && other.declaration.equals(field.declaration));
+                        .noneMatch(other ->
+                                other.scope.equals(field.scope)
+                                        && other.declaration.equals(field.declaration));
     }
 
     private static Set<Field> fieldsIn(Path checkout) throws IOException {
@@ -102,13 +99,8 @@ class ReleasedSchemasIT {
                 scopes.pop();
             } else if (token.group("reserved") != null) {
                 Stream.of(token.group("reserved").split(","))
-                        .forEach(
-                                number ->
-                                        fields.add(
-                                                new Field(
-                                                        scope,
-                                                        Integer.parseInt(number.strip()),
-                                                        "")));
+                        .forEach(number ->
+                                fields.add(new Field(scope, Integer.parseInt(number.strip()), "")));
             } else if (token.group("id") != null) {
                 fields.add(
                         new Field(

@@ -52,12 +52,11 @@ class RemovalTest {
                 engine,
                 transport,
                 builder ->
-                        builder.transportFactory(
-                                (provider, context) -> {
-                                    Transport created = provider.create(context);
-                                    transports.put(context.handshake().node().value(), created);
-                                    return created;
-                                }));
+                        builder.transportFactory((provider, context) -> {
+                            Transport created = provider.create(context);
+                            transports.put(context.handshake().node().value(), created);
+                            return created;
+                        }));
     }
 
     private static List<Integer> peersOf(List<PeerLink> links) {

@@ -73,14 +73,10 @@ class ReplicatedCodeTest {
         assertThat(
                         replicated.stream()
                                 .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
-                                .filter(
-                                        call ->
-                                                UNSTABLE.matcher(call.getTarget().getFullName())
-                                                        .matches())
-                                .filter(
-                                        call ->
-                                                !EXEMPT.matcher(call.getOrigin().getFullName())
-                                                        .matches())
+                                .filter(call ->
+                                        UNSTABLE.matcher(call.getTarget().getFullName()).matches())
+                                .filter(call ->
+                                        !EXEMPT.matcher(call.getOrigin().getFullName()).matches())
                                 .map(JavaCodeUnitAccess::getDescription))
                 .isEmpty();
     }

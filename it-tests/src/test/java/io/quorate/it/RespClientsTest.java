@@ -115,12 +115,11 @@ class RespClientsTest {
             RedisCommands<String, String> lettuce = client.connect().sync();
             CountDownLatch counting = new CountDownLatch(2);
             Future<?> killed =
-                    threads.submit(
-                            () -> {
-                                counting.await();
-                                nodes.get(2).kill();
-                                return null;
-                            });
+                    threads.submit(() -> {
+                        counting.await();
+                        nodes.get(2).kill();
+                        return null;
+                    });
             Future<List<Long>> ofJedis =
                     threads.submit(() -> count(() -> jedis.incr("hits"), counting, killed));
             List<Long> all = count(() -> lettuce.incr("hits"), counting, killed);
@@ -185,12 +184,11 @@ class RespClientsTest {
                 IntStream.range(0, 4).mapToObj(i -> threads.submit(() -> work(i % 2))).toList();
         CountDownLatch producing = new CountDownLatch(2);
         Future<?> killed =
-                threads.submit(
-                        () -> {
-                            producing.await();
-                            nodes.get(2).kill();
-                            return null;
-                        });
+                threads.submit(() -> {
+                    producing.await();
+                    nodes.get(2).kill();
+                    return null;
+                });
         Future<List<Long>> ofOther = threads.submit(() -> produce(1, producing, killed));
         List<Long> produced = produce(0, producing, killed);
         produced.addAll(ofOther.get());
@@ -249,13 +247,12 @@ class RespClientsTest {
                     }
                 };
         Future<List<String>> received =
-                threads.submit(
-                        () -> {
-                            try (Jedis jedis = jedis(index)) {
-                                jedis.subscribe(listener, "news");
-                            }
-                            return messages;
-                        });
+                threads.submit(() -> {
+                    try (Jedis jedis = jedis(index)) {
+                        jedis.subscribe(listener, "news");
+                    }
+                    return messages;
+                });
         confirmed.await();
         return received;
     }

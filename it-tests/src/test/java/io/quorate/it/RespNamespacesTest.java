@@ -143,10 +143,8 @@ class RespNamespacesTest {
                             .getNodes(0);
             int other = holder % 3 + 1;
             await(() -> entry(admin).getPhase() == Namespace.Phase.SETTLED);
-            await(
-                    () ->
-                            isServedBy(other, anonymous, holder)
-                                    && isServedBy(holder, anonymous, holder));
+            await(() ->
+                    isServedBy(other, anonymous, holder) && isServedBy(holder, anonymous, holder));
 
             try (Jedis byLogin = connect(other, anonymous);
                     Jedis worker = connect(other, alice)) {

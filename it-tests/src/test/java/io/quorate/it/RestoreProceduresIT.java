@@ -24,25 +24,25 @@ class RestoreProceduresIT {
     /** Stands in for what needs root, or other machines. */
     private static final String MACHINE =
             """
-        set -e
-        quorate() {
-            [ "$1" != init ] || set -- "$@" --nodes 1 --client-port 0 --peer-port 0 --http-port 0
-            /opt/quorate/bin/quorate "$@"
-        }
-        chown() { :; }
-        systemctl() { $(sed -n "s/%i/${3#*@}/; s/^ExecStart=//p" unit) & node=$!; }
-        stop() { kill $node; wait $node || true; node=; }
-        trap '[ -z "$node" ] || stop; quorate down --kill --dir shop-2 || true; quorate down --kill --dir shop || true' EXIT
-        serves() {
-            quorate kv get greeting --timeout 90 --dir "$1" | grep -x hello
-            until quorate namespace list --dir "$1" | grep 'jobs.*ready'; do
-                [ $SECONDS -lt 200 ]
-                sleep 0.2
-            done
-            quorate kv get job --namespace jobs --timeout 90 --dir "$1" | grep -x first
-        }
-        rm -rf shop-2
-        """;
+            set -e
+            quorate() {
+                [ "$1" != init ] || set -- "$@" --nodes 1 --client-port 0 --peer-port 0 --http-port 0
+                /opt/quorate/bin/quorate "$@"
+            }
+            chown() { :; }
+            systemctl() { $(sed -n "s/%i/${3#*@}/; s/^ExecStart=//p" unit) & node=$!; }
+            stop() { kill $node; wait $node || true; node=; }
+            trap '[ -z "$node" ] || stop; quorate down --kill --dir shop-2 || true; quorate down --kill --dir shop || true' EXIT
+            serves() {
+                quorate kv get greeting --timeout 90 --dir "$1" | grep -x hello
+                until quorate namespace list --dir "$1" | grep 'jobs.*ready'; do
+                    [ $SECONDS -lt 200 ]
+                    sleep 0.2
+                done
+                quorate kv get job --namespace jobs --timeout 90 --dir "$1" | grep -x first
+            }
+            rm -rf shop-2
+            """;
 
     @TempDir static Path directory;
     private static SharedJvm shared;
@@ -64,19 +64,19 @@ class RestoreProceduresIT {
                 here(Files.readString(Quorate.root().resolve("deploy/systemd/quorate@.service"))));
         run(
                 """
-            quorate init shop
-            cat backup.toml >> shop/quorate.toml
-            quorate up --dir shop
-            quorate namespace create jobs --dir shop
-            quorate kv put greeting hello --dir shop
-            quorate kv put job first --namespace jobs --dir shop
-            until [ "$(ls store/shop/*/snapshots/*.txt | wc -l)" -ge 2 ]; do
-                [ $SECONDS -lt 200 ]
-                sleep 0.2
-            done
-            quorate down --dir shop
-            rm -r shop/data
-            """);
+                quorate init shop
+                cat backup.toml >> shop/quorate.toml
+                quorate up --dir shop
+                quorate namespace create jobs --dir shop
+                quorate kv put greeting hello --dir shop
+                quorate kv put job first --namespace jobs --dir shop
+                until [ "$(ls store/shop/*/snapshots/*.txt | wc -l)" -ge 2 ]; do
+                    [ $SECONDS -lt 200 ]
+                    sleep 0.2
+                done
+                quorate down --dir shop
+                rm -r shop/data
+                """);
     }
 
     @AfterAll
@@ -130,10 +130,10 @@ class RestoreProceduresIT {
         assertThat(
                         run(
                                 """
-            sed -i 's|^data_dir = .*|data_dir = "data"|' /etc/quorate/quorate.toml
-            systemctl enable --now quorate@1
-            serves /etc/quorate
-            """))
+                                sed -i 's|^data_dir = .*|data_dir = "data"|' /etc/quorate/quorate.toml
+                                systemctl enable --now quorate@1
+                                serves /etc/quorate
+                                """))
                 .contains(warning);
     }
 
@@ -142,10 +142,10 @@ class RestoreProceduresIT {
         assertThat(
                         run(
                                 """
-            quorate init shop-2
-            quorate cluster restore store --of shop --at latest --identity backup.key --config shop-2/quorate.toml
-            ! timeout 60 /opt/quorate/bin/quorate serve --config shop-2/quorate.toml --node 1 --set server.data_dir=other
-            """))
+                                quorate init shop-2
+                                quorate cluster restore store --of shop --at latest --identity backup.key --config shop-2/quorate.toml
+                                ! timeout 60 /opt/quorate/bin/quorate serve --config shop-2/quorate.toml --node 1 --set server.data_dir=other
+                                """))
                 .contains("but would begin with nothing");
     }
 

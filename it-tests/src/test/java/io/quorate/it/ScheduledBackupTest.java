@@ -324,17 +324,16 @@ class ScheduledBackupTest {
     @Test
     void wrongSettingsTouchNoFile() {
         Path folder = directory.resolve("node");
-        assertThatThrownBy(
-                        () ->
-                                Replica.builder(
-                                                NodeId.of(1),
-                                                Member.voters("only:1"),
-                                                folder,
-                                                new ReplicaGroup.Journal())
-                                        .engine("raft")
-                                        .transport("inmemory")
-                                        .backups(Map.of("folder", "backups"))
-                                        .start())
+        assertThatThrownBy(() ->
+                        Replica.builder(
+                                        NodeId.of(1),
+                                        Member.voters("only:1"),
+                                        folder,
+                                        new ReplicaGroup.Journal())
+                                .engine("raft")
+                                .transport("inmemory")
+                                .backups(Map.of("folder", "backups"))
+                                .start())
                 .hasMessageContaining("recipients must have the public key");
         assertThat(folder).doesNotExist();
     }

@@ -160,11 +160,10 @@ class SecondSiteTest {
         Stream<String> words =
                 Stream.of(local.split(" "))
                         .skip(1)
-                        .map(
-                                word ->
-                                        word.matches(".*\\.(toml|backup)")
-                                                ? directory.resolve(word).toString()
-                                                : word);
+                        .map(word ->
+                                word.matches(".*\\.(toml|backup)")
+                                        ? directory.resolve(word).toString()
+                                        : word);
         return Quorate.runHere(Stream.concat(words, options.stream()).toArray(String[]::new));
     }
 

@@ -133,11 +133,9 @@ class ServerScopesTest {
                 .matcher(Files.readString(pom(module)))
                 .results()
                 .map(found -> found.group(1))
-                .map(
-                        text ->
-                                new Dependency(
-                                        element(text, "artifactId", ""),
-                                        element(text, "scope", "compile")))
+                .map(text ->
+                        new Dependency(
+                                element(text, "artifactId", ""), element(text, "scope", "compile")))
                 .toList();
     }
 

@@ -28,7 +28,8 @@ final class ShownApi {
                     """
                     (?x) README\\.md
                        | docs/(library|extending|engines|server)/.*\\.md
-                       | examples/[^/]+/src/.*\\.(java|kt)""");
+                       | examples/[^/]+/src/.*\\.(java|kt)\
+                    """);
 
     /** Outside these packages, a class only happens to have a name that the manual shows. */
     private static final Pattern OFFERED =
@@ -38,7 +39,8 @@ final class ShownApi {
                         api(\\.support)? | client | store\\.\\w+ | spring | micrometer | bench
                       | runtime(\\.(core|host|restore))? | transport\\.\\w+ | testkit\\.\\w+
                       | kv(\\.(client|grpc|thrift|protocol|protocol\\.batch|program|rocksdb))?
-                    )\\.[A-Z].*""");
+                    )\\.[A-Z].*\
+                    """);
 
     private static final Pattern CODE_IN_PAGE = Pattern.compile("(?s)```.*?```|`[^`]+`");
     private static final Pattern NAME = Pattern.compile("\\w+");

@@ -50,16 +50,15 @@ class SoakCoverageTest {
             String prefix = file.getFileName().toString().replace(".java", "#");
             TEST.matcher(source)
                     .results()
-                    .forEach(
-                            test -> {
-                                if (test.group(1).contains("@Seeded")) {
-                                    seeded.add(prefix + test.group(2));
-                                } else if (!OF_NO_KIND
-                                        .matcher(test.group(2) + " " + test.group(3))
-                                        .find()) {
-                                    others.add(prefix + test.group(2));
-                                }
-                            });
+                    .forEach(test -> {
+                        if (test.group(1).contains("@Seeded")) {
+                            seeded.add(prefix + test.group(2));
+                        } else if (!OF_NO_KIND
+                                .matcher(test.group(2) + " " + test.group(3))
+                                .find()) {
+                            others.add(prefix + test.group(2));
+                        }
+                    });
         }
 
         assertThat(seeded).contains("RaftSimulationTest#everyRuleIsKeptInEveryWorld");
@@ -78,11 +77,8 @@ class SoakCoverageTest {
                     && !module.getKey().equals("simulator")
                     && !sources.startsWith(Checkout.root().resolve("examples"))) {
                 try (Stream<Path> files = Files.walk(sources)) {
-                    files.filter(
-                                    file ->
-                                            file.toString()
-                                                    .matches(
-                                                            ".*(?<!Check|SoakCoverage)Test\\.java"))
+                    files.filter(file ->
+                                    file.toString().matches(".*(?<!Check|SoakCoverage)Test\\.java"))
                             .forEach(tests::add);
                 }
             }

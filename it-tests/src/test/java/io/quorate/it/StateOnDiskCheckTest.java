@@ -47,11 +47,9 @@ class StateOnDiskCheckTest {
 
     @Test
     void sqlWithTheClockTimersAndRejectionsPasses() {
-        assertThatCode(
-                        () ->
-                                StateMachineCheck.onDisk(
-                                                WithClock::new, StateOnDiskCheckTest::letter)
-                                        .check(1, 2))
+        assertThatCode(() ->
+                        StateMachineCheck.onDisk(WithClock::new, StateOnDiskCheckTest::letter)
+                                .check(1, 2))
                 .doesNotThrowAnyException();
     }
 
@@ -67,10 +65,8 @@ class StateOnDiskCheckTest {
                             }
                         };
 
-        assertThatThrownBy(
-                        () ->
-                                StateMachineCheck.onDisk(withClock, StateOnDiskCheckTest::letter)
-                                        .check())
+        assertThatThrownBy(() ->
+                        StateMachineCheck.onDisk(withClock, StateOnDiskCheckTest::letter).check())
                 .hasMessageContainingAll("the store has other data", "has read a clock");
     }
 
@@ -90,11 +86,9 @@ class StateOnDiskCheckTest {
 
     @Test
     void aFieldThatACrashLosesIsFound() {
-        assertThatThrownBy(
-                        () ->
-                                StateMachineCheck.onDisk(
-                                                WithField::new, StateOnDiskCheckTest::letter)
-                                        .check())
+        assertThatThrownBy(() ->
+                        StateMachineCheck.onDisk(WithField::new, StateOnDiskCheckTest::letter)
+                                .check())
                 .hasMessageContaining("not deterministic");
     }
 }

@@ -162,10 +162,9 @@ class SubmitTest {
         List<String> applied = group.commandsAt(follower);
         assertThat(applied.size()).isEqualTo(commands.size());
         assertThat(IntStream.range(0, commands.size()))
-                .allMatch(
-                        i ->
-                                applied.get(Integer.parseInt(join(results.get(i))) - 1)
-                                        .equals(commands.get(i)));
+                .allMatch(i ->
+                        applied.get(Integer.parseInt(join(results.get(i))) - 1)
+                                .equals(commands.get(i)));
     }
 
     @Test
@@ -173,11 +172,10 @@ class SubmitTest {
         create(builder -> builder);
         group.start(1, 2, 3);
 
-        Burst.run(
-                () ->
-                        assertThat(group.at(1).submit("a"))
-                                .succeedsWithin(Duration.ofSeconds(60))
-                                .isEqualTo("1"));
+        Burst.run(() ->
+                assertThat(group.at(1).submit("a"))
+                        .succeedsWithin(Duration.ofSeconds(60))
+                        .isEqualTo("1"));
     }
 
     @Test
@@ -188,17 +186,10 @@ class SubmitTest {
             var replica = group.at(id);
             join(replica.submit("opens the session"));
 
-            Burst.run(
-                    () ->
-                            assertThat(
-                                            IntStream.range(0, 200)
-                                                    .mapToObj(i -> replica.submit("a"))
-                                                    .toList())
-                                    .allSatisfy(
-                                            result ->
-                                                    assertThat(result)
-                                                            .succeedsWithin(
-                                                                    Duration.ofSeconds(60))));
+            Burst.run(() ->
+                    assertThat(IntStream.range(0, 200).mapToObj(i -> replica.submit("a")).toList())
+                            .allSatisfy(result ->
+                                    assertThat(result).succeedsWithin(Duration.ofSeconds(60))));
         }
     }
 
@@ -224,12 +215,11 @@ class SubmitTest {
 
     @Test
     void badInputIsRefusedAndStopsNothing() throws Exception {
-        create(
-                builder ->
-                        builder.limits(
-                                SubmitLimits.DEFAULT
-                                        .withTimeout(Duration.ofSeconds(60))
-                                        .withKeys(Duration.ofHours(1), 1)));
+        create(builder ->
+                builder.limits(
+                        SubmitLimits.DEFAULT
+                                .withTimeout(Duration.ofSeconds(60))
+                                .withKeys(Duration.ofHours(1), 1)));
         group.start(1, 2, 3);
         int follower = group.leader() % 3 + 1;
         TypedReplica<String, String> replica = group.at(follower);

@@ -134,15 +134,14 @@ class TidyTest {
     @Test
     void suppressedWarningsHaveAReasonAboveThem() {
         List<String> found = new ArrayList<>();
-        LINES.forEach(
-                (name, lines) -> {
-                    for (int i = 0; i < lines.size(); i++) {
-                        if (lines.get(i).strip().startsWith("@SuppressWarnings")
-                                && !reasonAbove(lines, i)) {
-                            found.add(name + ":" + (i + 1));
-                        }
-                    }
-                });
+        LINES.forEach((name, lines) -> {
+            for (int i = 0; i < lines.size(); i++) {
+                if (lines.get(i).strip().startsWith("@SuppressWarnings")
+                        && !reasonAbove(lines, i)) {
+                    found.add(name + ":" + (i + 1));
+                }
+            }
+        });
         assertThat(found).isEmpty();
     }
 
@@ -168,12 +167,11 @@ class TidyTest {
     @Test
     void markdownFilesHaveOneTitle() {
         List<String> found = new ArrayList<>();
-        LINES.forEach(
-                (name, lines) -> {
-                    if (name.endsWith(".md") && titles(lines) != 1) {
-                        found.add(name);
-                    }
-                });
+        LINES.forEach((name, lines) -> {
+            if (name.endsWith(".md") && titles(lines) != 1) {
+                found.add(name);
+            }
+        });
         assertThat(found).isEmpty();
     }
 
@@ -194,18 +192,17 @@ class TidyTest {
     void relativeLinksResolve() {
         Pattern link = Pattern.compile("\\]\\(([^)#:]+)(#[^)]*)?\\)");
         List<String> broken = new ArrayList<>();
-        LINES.forEach(
-                (name, lines) -> {
-                    if (name.endsWith(".md")) {
-                        Matcher matcher = link.matcher(String.join("\n", lines));
-                        while (matcher.find()) {
-                            Path target = root.resolve(name).resolveSibling(matcher.group(1));
-                            if (!Files.exists(target)) {
-                                broken.add(name + " -> " + matcher.group(1));
-                            }
-                        }
+        LINES.forEach((name, lines) -> {
+            if (name.endsWith(".md")) {
+                Matcher matcher = link.matcher(String.join("\n", lines));
+                while (matcher.find()) {
+                    Path target = root.resolve(name).resolveSibling(matcher.group(1));
+                    if (!Files.exists(target)) {
+                        broken.add(name + " -> " + matcher.group(1));
                     }
-                });
+                }
+            }
+        });
         assertThat(broken).isEmpty();
     }
 
@@ -225,27 +222,26 @@ class TidyTest {
     void everyProvidesHasItsServiceFile() {
         Pattern provides = Pattern.compile("provides\\s+([\\w.]+)\\s+with\\s+([^;]+);");
         List<String> problems = new ArrayList<>();
-        LINES.forEach(
-                (name, lines) -> {
-                    if (!name.endsWith("/src/main/java/module-info.java")) {
-                        return;
+        LINES.forEach((name, lines) -> {
+            if (!name.endsWith("/src/main/java/module-info.java")) {
+                return;
+            }
+            String module = name.substring(0, name.indexOf("/src/"));
+            Matcher matcher = provides.matcher(String.join("\n", lines));
+            while (matcher.find()) {
+                List<String> services =
+                        LINES.getOrDefault(
+                                module
+                                        + "/src/main/resources/META-INF/services/"
+                                        + matcher.group(1),
+                                List.of());
+                for (String provider : matcher.group(2).split(",", -1)) {
+                    if (!services.contains(provider.strip())) {
+                        problems.add(module + " lacks " + provider.strip());
                     }
-                    String module = name.substring(0, name.indexOf("/src/"));
-                    Matcher matcher = provides.matcher(String.join("\n", lines));
-                    while (matcher.find()) {
-                        List<String> services =
-                                LINES.getOrDefault(
-                                        module
-                                                + "/src/main/resources/META-INF/services/"
-                                                + matcher.group(1),
-                                        List.of());
-                        for (String provider : matcher.group(2).split(",", -1)) {
-                            if (!services.contains(provider.strip())) {
-                                problems.add(module + " lacks " + provider.strip());
-                            }
-                        }
-                    }
-                });
+                }
+            }
+        });
         assertThat(problems).isEmpty();
     }
 
@@ -255,16 +251,15 @@ class TidyTest {
 
     private static List<String> linesWith(Predicate<String> file, Predicate<String> line) {
         List<String> found = new ArrayList<>();
-        LINES.forEach(
-                (name, lines) -> {
-                    if (file.test(name)) {
-                        for (int i = 0; i < lines.size(); i++) {
-                            if (line.test(lines.get(i))) {
-                                found.add(name + ":" + (i + 1) + ": " + lines.get(i).strip());
-                            }
-                        }
+        LINES.forEach((name, lines) -> {
+            if (file.test(name)) {
+                for (int i = 0; i < lines.size(); i++) {
+                    if (line.test(lines.get(i))) {
+                        found.add(name + ":" + (i + 1) + ": " + lines.get(i).strip());
                     }
-                });
+                }
+            }
+        });
         return found;
     }
 }

@@ -141,13 +141,12 @@ class TransportChangeTest {
             await(() -> isSafe(2, group.replica(1).transportChange()));
 
             group.replica(3).engine().stopFor(new ConsensusError.Invalid("stopped on purpose"));
-            await(
-                    () ->
-                            group.replica(1)
-                                    .transportChange()
-                                    .orElseThrow()
-                                    .steps()
-                                    .containsValue(OptionalInt.empty()));
+            await(() ->
+                    group.replica(1)
+                            .transportChange()
+                            .orElseThrow()
+                            .steps()
+                            .containsValue(OptionalInt.empty()));
             assertThat(group.replica(1).transportChange().orElseThrow().safeStep()).isEmpty();
         }
     }

@@ -66,11 +66,10 @@ final class TrialGroup implements AutoCloseable {
 
     /** Starts the voter, or starts it again. */
     Replica start(StateMachine state) {
-        return withLoader(
-                () ->
-                        node == null
-                                ? startAlone(voter, List.of(voter), state)
-                                : node.add(0, List.of(voter), state, engine, settings));
+        return withLoader(() ->
+                node == null
+                        ? startAlone(voter, List.of(voter), state)
+                        : node.add(0, List.of(voter), state, engine, settings));
     }
 
     /** Adds a replica that needs the voter's snapshot, and returns why it stops. */

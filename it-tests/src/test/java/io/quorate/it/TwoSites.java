@@ -46,31 +46,31 @@ final class TwoSites implements AutoCloseable {
         StringBuilder text =
                 new StringBuilder(
                         """
-            [server]
-            data_dir = "data"
-            admin = "local"
-            [http]
-            listen = "localhost:0"
-            [consensus]
-            engine = "raft"
-            [consensus.raft]
-            election_timeout_min = "1s"
-            election_timeout_max = "1500ms"
-            [storage.wal]
-                        segment_bytes = "1MiB"
-                        [cluster]
-                        name = "%s"
-            """
+                        [server]
+                        data_dir = "data"
+                        admin = "local"
+                        [http]
+                        listen = "localhost:0"
+                        [consensus]
+                        engine = "raft"
+                        [consensus.raft]
+                        election_timeout_min = "1s"
+                        election_timeout_max = "1500ms"
+                        [storage.wal]
+                                    segment_bytes = "1MiB"
+                                    [cluster]
+                                    name = "%s"
+                        """
                                 .formatted(name));
         for (int id = 1; id <= members; id++) {
             text.append(
                     """
-                [[cluster.members]]
-                id = %s
-                address = "%s"
-                client_address = "%s"
-                role = "%s"
-                """
+                    [[cluster.members]]
+                    id = %s
+                    address = "%s"
+                    client_address = "%s"
+                    role = "%s"
+                    """
                             .formatted(
                                     id,
                                     peerAddress(id),

@@ -248,7 +248,8 @@ class UpgradeIT {
     /** Under the rules of 0.6.0, the last statement cascades, and a commit is refused. */
     @ParameterizedTest
     @CsvSource({"raft", "paxos"})
-    void aDatabaseKeepsTheReleasedRulesUntilTheLastMemberIsUpgraded(String engine) throws Exception {
+    void aDatabaseKeepsTheReleasedRulesUntilTheLastMemberIsUpgraded(String engine)
+            throws Exception {
         String[] arguments = argumentsOfTwo(engine, "thrift");
         String script =
                 "CREATE TABLE p (id PRIMARY KEY); CREATE TABLE IF NOT EXISTS c (p REFERENCES p ON DELETE CASCADE);"
@@ -267,14 +268,21 @@ class UpgradeIT {
 
             try (SqlProcess.Scripts first = new SqlProcess.Scripts(1, arguments);
                     Replica upgraded = NotesProcess.start(1, first, arguments)) {
-                await("the current rules", () -> join(upgraded.typed(first).submit("SELECT 1")).startsWith("new"));
-                assertThatThrownBy(() -> join(replica.typed(second).submit(script))).hasMessageContaining("rows of c");
+                await(
+                        "the current rules",
+                        () -> join(upgraded.typed(first).submit("SELECT 1")).startsWith("new"));
+                assertThatThrownBy(() -> join(replica.typed(second).submit(script)))
+                        .hasMessageContaining("rows of c");
                 assertThat(join(replica.admin().digest()).isEqual()).isTrue();
             }
 
-            old = new ProcessBuilder(commandOf(SqlProcess.class, arguments)).redirectErrorStream(true).start();
+            old =
+                    new ProcessBuilder(commandOf(SqlProcess.class, arguments))
+                            .redirectErrorStream(true)
+                            .start();
             old.getOutputStream().close();
-            assertThat(new String(old.getInputStream().readAllBytes(), UTF_8)).contains("format of sessions");
+            assertThat(new String(old.getInputStream().readAllBytes(), UTF_8))
+                    .contains("format of sessions");
         } finally {
             old.destroyForcibly().waitFor();
         }
@@ -406,7 +414,14 @@ class UpgradeIT {
                         File.pathSeparator,
                         old + "/cli/target/quorate/lib/*",
                         old + "/store-sqlite/target/classes",
-                        Path.of(DriverManager.getDriver("jdbc:sqlite:").getClass().getProtectionDomain().getCodeSource().getLocation().toURI()).toString(),
+                        Path.of(
+                                        DriverManager.getDriver("jdbc:sqlite:")
+                                                .getClass()
+                                                .getProtectionDomain()
+                                                .getCodeSource()
+                                                .getLocation()
+                                                .toURI())
+                                .toString(),
                         NEW + "/it-tests/target/test-classes");
         List<String> command = OutsideProjects.java("-cp", classPath, main.getName());
         command.addAll(List.of(arguments));

@@ -103,11 +103,10 @@ public final class KvCommandCodec {
         out.put(KvOperationCodec.VERSION).put(tag).putLong(command.timeMillis());
         out.put((byte) (command.session().isPresent() ? 1 : 0));
         command.session()
-                .ifPresent(
-                        call ->
-                                out.putLong(call.session())
-                                        .putLong(call.sequence())
-                                        .putLong(call.acknowledged()));
+                .ifPresent(call ->
+                        out.putLong(call.session())
+                                .putLong(call.sequence())
+                                .putLong(call.acknowledged()));
         return out;
     }
 

@@ -44,16 +44,15 @@ final class MemoryKvStore implements KvStore {
 
     @Override
     public List<KvOutcome> apply(List<PositionedOperation> operations) {
-        return writing(
-                () -> {
-                    requirePositions(operations);
-                    List<KvOutcome> outcomes = new ArrayList<>(operations.size());
-                    for (PositionedOperation positioned : operations) {
-                        outcomes.add(apply(positioned));
-                        position = positioned.position();
-                    }
-                    return outcomes;
-                });
+        return writing(() -> {
+            requirePositions(operations);
+            List<KvOutcome> outcomes = new ArrayList<>(operations.size());
+            for (PositionedOperation positioned : operations) {
+                outcomes.add(apply(positioned));
+                position = positioned.position();
+            }
+            return outcomes;
+        });
     }
 
     private void requirePositions(List<PositionedOperation> operations) {
@@ -119,11 +118,10 @@ final class MemoryKvStore implements KvStore {
 
     @Override
     public void skipTo(long newPosition) {
-        writing(
-                () -> {
-                    position = Math.max(position, newPosition);
-                    return position;
-                });
+        writing(() -> {
+            position = Math.max(position, newPosition);
+            return position;
+        });
     }
 
     @Override
@@ -133,18 +131,17 @@ final class MemoryKvStore implements KvStore {
 
     @Override
     public RangeResult range(RangeQuery query) {
-        return reading(
-                () -> {
-                    NavigableMap<Bytes, Bytes> part =
-                            family(query.columnFamily()).tailMap(query.begin(), true);
-                    if (query.end().isPresent()) {
-                        part = part.headMap(query.end().get(), false);
-                    }
-                    if (query.reverse()) {
-                        part = part.descendingMap();
-                    }
-                    return firstOf(part, query);
-                });
+        return reading(() -> {
+            NavigableMap<Bytes, Bytes> part =
+                    family(query.columnFamily()).tailMap(query.begin(), true);
+            if (query.end().isPresent()) {
+                part = part.headMap(query.end().get(), false);
+            }
+            if (query.reverse()) {
+                part = part.descendingMap();
+            }
+            return firstOf(part, query);
+        });
     }
 
     private static RangeResult firstOf(NavigableMap<Bytes, Bytes> part, RangeQuery query) {
@@ -169,10 +166,8 @@ final class MemoryKvStore implements KvStore {
 
     @Override
     public StoreSize size(String columnFamily) {
-        return reading(
-                () ->
-                        new StoreSize(
-                                family(columnFamily).size(), bytes.getOrDefault(columnFamily, 0L)));
+        return reading(() ->
+                new StoreSize(family(columnFamily).size(), bytes.getOrDefault(columnFamily, 0L)));
     }
 
     @Override
@@ -192,12 +187,11 @@ final class MemoryKvStore implements KvStore {
     }
 
     private Contents copy() {
-        return reading(
-                () -> {
-                    TreeMap<String, TreeMap<Bytes, Bytes>> copy = new TreeMap<>();
-                    families.forEach((name, family) -> copy.put(name, new TreeMap<>(family)));
-                    return new Contents(position, copy);
-                });
+        return reading(() -> {
+            TreeMap<String, TreeMap<Bytes, Bytes>> copy = new TreeMap<>();
+            families.forEach((name, family) -> copy.put(name, new TreeMap<>(family)));
+            return new Contents(position, copy);
+        });
     }
 
     @Override
@@ -205,13 +199,12 @@ final class MemoryKvStore implements KvStore {
         TreeMap<String, TreeMap<Bytes, Bytes>> restored = new TreeMap<>();
         Builder builder = new Builder(restored);
         KvSnapshotFormat.read(snapshotPosition, in, builder);
-        writing(
-                () -> {
-                    families = restored;
-                    bytes = builder.bytes;
-                    position = snapshotPosition;
-                    return position;
-                });
+        writing(() -> {
+            families = restored;
+            bytes = builder.bytes;
+            position = snapshotPosition;
+            return position;
+        });
     }
 
     @Override

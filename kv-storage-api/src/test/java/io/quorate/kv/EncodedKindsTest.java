@@ -120,12 +120,11 @@ class EncodedKindsTest {
             Function<T, Bytes> encode,
             Function<Bytes, T> decode) {
         Set<Class<?>> present = new HashSet<>();
-        kinds.forEach(
-                (kind, hex) -> {
-                    assertThat(encode.apply(kind).toHex()).as("%s", kind).isEqualTo(hex);
-                    assertThat(decode.apply(encode.apply(kind))).isEqualTo(kind);
-                    present.add(kind.getClass());
-                });
+        kinds.forEach((kind, hex) -> {
+            assertThat(encode.apply(kind).toHex()).as("%s", kind).isEqualTo(hex);
+            assertThat(decode.apply(encode.apply(kind))).isEqualTo(kind);
+            present.add(kind.getClass());
+        });
         assertThat(present)
                 .as("kinds that have an example here")
                 .containsExactlyInAnyOrderElementsOf(Arrays.asList(type.getPermittedSubclasses()));

@@ -67,24 +67,22 @@ final class KvArbitraries {
     private static Arbitrary<Transaction> transactions() {
         Arbitrary<List<KeyRange>> some = ranges().list().ofMaxSize(4);
         return Combinators.combine(Arbitraries.longs(), some, some, mutations().list().ofMaxSize(5))
-                .as(
-                        (version, reads, writes, mutations) ->
-                                new Transaction(
-                                        reads.isEmpty() && version % 2 == 0
-                                                ? OptionalLong.empty()
-                                                : OptionalLong.of(version),
-                                        reads,
-                                        writes,
-                                        mutations));
+                .as((version, reads, writes, mutations) ->
+                        new Transaction(
+                                reads.isEmpty() && version % 2 == 0
+                                        ? OptionalLong.empty()
+                                        : OptionalLong.of(version),
+                                reads,
+                                writes,
+                                mutations));
     }
 
     private static Arbitrary<KeyRange> ranges() {
         return Combinators.combine(text(), bytes(), bytes().optional())
-                .as(
-                        (family, one, other) ->
-                                other.isPresent() && one.compareTo(other.get()) > 0
-                                        ? new KeyRange(family, other.get(), Optional.of(one))
-                                        : new KeyRange(family, one, other));
+                .as((family, one, other) ->
+                        other.isPresent() && one.compareTo(other.get()) > 0
+                                ? new KeyRange(family, other.get(), Optional.of(one))
+                                : new KeyRange(family, one, other));
     }
 
     private static Arbitrary<Mutation> mutations() {
@@ -93,14 +91,13 @@ final class KvArbitraries {
                 Combinators.combine(text(), bytes(), bytes()).as(Mutation.Put::new),
                 Combinators.combine(text(), bytes()).as(Mutation.Delete::new),
                 Combinators.combine(text(), bytes(), bytes())
-                        .as(
-                                (family, begin, end) ->
-                                        new Mutation.DeleteRange(
-                                                family,
-                                                begin,
-                                                begin.compareTo(end) <= 0
-                                                        ? Optional.of(end)
-                                                        : Optional.empty())),
+                        .as((family, begin, end) ->
+                                new Mutation.DeleteRange(
+                                        family,
+                                        begin,
+                                        begin.compareTo(end) <= 0
+                                                ? Optional.of(end)
+                                                : Optional.empty())),
                 Combinators.combine(text(), bytes().map(key -> key.concat(room)), bytes())
                         .as(Mutation.PutStampedKey::new),
                 Combinators.combine(text(), bytes(), bytes().map(value -> value.concat(room)))

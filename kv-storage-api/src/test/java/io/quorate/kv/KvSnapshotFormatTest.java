@@ -172,9 +172,8 @@ class KvSnapshotFormatTest {
 
     static List<PositionedOperation> positioned(List<KvOperation> operations) {
         List<PositionedOperation> positioned = new ArrayList<>();
-        operations.forEach(
-                operation ->
-                        positioned.add(new PositionedOperation(positioned.size() + 1, operation)));
+        operations.forEach(operation ->
+                positioned.add(new PositionedOperation(positioned.size() + 1, operation)));
         return positioned;
     }
 

@@ -48,27 +48,24 @@ class MemoryKvStoreTest {
             assertThat(outcome instanceof KvOutcome.Done).as("%s", operation).isEqualTo(expected);
         }
         assertThat(tried.columnFamilies()).isEqualTo(List.copyOf(model.families.keySet()));
-        model.families.forEach(
-                (family, entries) -> {
-                    List<KvEntry> all = new ArrayList<>();
-                    entries.forEach((key, value) -> all.add(new KvEntry(key, value)));
-                    assertThat(tried.range(all(family)).entries()).isEqualTo(all);
-                    long bytes =
-                            all.stream().mapToLong(e -> e.key().size() + e.value().size()).sum();
-                    assertThat(tried.size(family)).isEqualTo(new StoreSize(all.size(), bytes));
-                });
+        model.families.forEach((family, entries) -> {
+            List<KvEntry> all = new ArrayList<>();
+            entries.forEach((key, value) -> all.add(new KvEntry(key, value)));
+            assertThat(tried.range(all(family)).entries()).isEqualTo(all);
+            long bytes = all.stream().mapToLong(e -> e.key().size() + e.value().size()).sum();
+            assertThat(tried.size(family)).isEqualTo(new StoreSize(all.size(), bytes));
+        });
     }
 
     @Test
     void batchWithABadPositionChangesNothing() {
         apply(5, put("a", "1"));
         StateDigest before = store.digest();
-        assertThatThrownBy(
-                        () ->
-                                store.apply(
-                                        List.of(
-                                                new PositionedOperation(6, put("a", "2")),
-                                                new PositionedOperation(5, put("b", "2")))))
+        assertThatThrownBy(() ->
+                        store.apply(
+                                List.of(
+                                        new PositionedOperation(6, put("a", "2")),
+                                        new PositionedOperation(5, put("b", "2")))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("position 5 is not above 5");
         assertThatThrownBy(() -> apply(5, put("a", "2")))

@@ -94,10 +94,9 @@ public final class GroupMessages {
         if (code == CallerFailure.Code.OTHER_CLUSTER) {
             return ClusterIdentity.find(message.getSubject())
                     .map(own -> CallerFailure.otherCluster(message.getMessage(), own))
-                    .orElseGet(
-                            () ->
-                                    CallerFailure.refused(
-                                            CallerFailure.Code.UNAVAILABLE, message.getMessage()));
+                    .orElseGet(() ->
+                            CallerFailure.refused(
+                                    CallerFailure.Code.UNAVAILABLE, message.getMessage()));
         }
         return new CallerFailure(
                 code, message.getMessage(), errorOf(code, message), message.getOutcomeUnknown());

@@ -57,14 +57,10 @@ public final class TlsContent {
         files.certificate()
                 .ifPresent(file -> certificates.addAll(CertificateValidity.ofChain(file, chain)));
         files.trust()
-                .ifPresent(
-                        file ->
-                                certificates.addAll(
-                                        CertificateValidity.ofAuthorities(
-                                                file,
-                                                authorities.orElseThrow(),
-                                                chain,
-                                                Instant.now())));
+                .ifPresent(file ->
+                        certificates.addAll(
+                                CertificateValidity.ofAuthorities(
+                                        file, authorities.orElseThrow(), chain, Instant.now())));
     }
 
     private KeyManager[] keyManagers(Path certificate, Path key)

@@ -38,10 +38,9 @@ public record TlsFiles(Optional<Path> certificate, Optional<Path> key, Optional<
     private TlsContent readIfValid() {
         TlsContent content = new TlsContent(this);
         content.own()
-                .ifPresent(
-                        own ->
-                                CertificateValidity.requireValid(
-                                        certificate.orElseThrow(), own, Instant.now()));
+                .ifPresent(own ->
+                        CertificateValidity.requireValid(
+                                certificate.orElseThrow(), own, Instant.now()));
         return content;
     }
 

@@ -21,13 +21,12 @@ public record Concern(String kind, String problem, String remedy, String command
     /** The concerns that a node reports in its status. */
     public static List<Concern> allOf(StatusReply status) {
         return status.getConcernsList().stream()
-                .map(
-                        each ->
-                                new Concern(
-                                        each.getKind(),
-                                        each.getProblem(),
-                                        each.getRemedy(),
-                                        each.getCommand()))
+                .map(each ->
+                        new Concern(
+                                each.getKind(),
+                                each.getProblem(),
+                                each.getRemedy(),
+                                each.getCommand()))
                 .toList();
     }
 

@@ -70,26 +70,22 @@ final class NodeAssessment {
         Stream<Concern> links =
                 reply.getLinksList().stream()
                         .filter(link -> !link.getConnected())
-                        .filter(
-                                link ->
-                                        !link.hasLostMillis()
-                                                || link.getLostMillis() > LINK_DOWN_MILLIS)
+                        .filter(link ->
+                                !link.hasLostMillis() || link.getLostMillis() > LINK_DOWN_MILLIS)
                         .filter(link -> Replies.member(reply, link.getNode()).isPresent())
-                        .filter(
-                                link ->
-                                        isLongUp()
-                                                && new NodeAssessment(replies, now, link.getNode())
-                                                        .isLongUp())
-                        .map(
-                                link ->
-                                        new Concern(
-                                                "link-down",
-                                                "node "
-                                                        + node
-                                                        + " has no connection to node "
-                                                        + link.getNode(),
-                                                "check the network between the nodes",
-                                                "quorate status --links"));
+                        .filter(link ->
+                                isLongUp()
+                                        && new NodeAssessment(replies, now, link.getNode())
+                                                .isLongUp())
+                        .map(link ->
+                                new Concern(
+                                        "link-down",
+                                        "node "
+                                                + node
+                                                + " has no connection to node "
+                                                + link.getNode(),
+                                        "check the network between the nodes",
+                                        "quorate status --links"));
         return Stream.concat(Concern.allOf(reply).stream(), links).toList();
     }
 

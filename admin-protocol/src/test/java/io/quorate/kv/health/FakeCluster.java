@@ -64,17 +64,16 @@ final class FakeCluster {
     /** The node has ended, and the others noticed {@code millis} ago. */
     FakeCluster lost(int lost, long millis) {
         replies.remove(lost);
-        return withAll(
-                reply -> {
-                    reply.getLinksBuilderList().stream()
-                            .filter(link -> link.getNode() == lost)
-                            .forEach(link -> link.setConnected(false).setLostMillis(millis));
-                    reply.getMembersBuilderList().stream()
-                            .filter(member -> member.getNode() == lost)
-                            .filter(MemberStatus.Builder::hasSinceContactMillis)
-                            .forEach(member -> member.setSinceContactMillis(millis));
-                    return reply;
-                });
+        return withAll(reply -> {
+            reply.getLinksBuilderList().stream()
+                    .filter(link -> link.getNode() == lost)
+                    .forEach(link -> link.setConnected(false).setLostMillis(millis));
+            reply.getMembersBuilderList().stream()
+                    .filter(member -> member.getNode() == lost)
+                    .filter(MemberStatus.Builder::hasSinceContactMillis)
+                    .forEach(member -> member.setSinceContactMillis(millis));
+            return reply;
+        });
     }
 
     /** The node does not answer here, and the others notice nothing. */
@@ -85,13 +84,12 @@ final class FakeCluster {
 
     /** The others follow another leader, which has not heard of those that are lost. */
     FakeCluster ledBy(int leader) {
-        return withAll(
-                reply -> {
-                    boolean leads = reply.getNode() == leader;
-                    reply.setLeading(leads).setLeader(leader).setEpoch(6);
-                    reply.getMembersBuilderList().forEach(member -> heard(member, reply, leader));
-                    return reply;
-                });
+        return withAll(reply -> {
+            boolean leads = reply.getNode() == leader;
+            reply.setLeading(leads).setLeader(leader).setEpoch(6);
+            reply.getMembersBuilderList().forEach(member -> heard(member, reply, leader));
+            return reply;
+        });
     }
 
     private void heard(MemberStatus.Builder member, StatusReply.Builder observer, int leader) {

@@ -58,16 +58,14 @@ public final class ArchiveOptions {
     public BackupStore store(@Nullable String location, Optional<Config> config) {
         Map<String, String> values = config.map(Config::values).orElse(Map.of());
         Map<String, String> settings = new HashMap<>(BackupConfig.given(values));
-        s3.forEach(
-                (key, value) ->
-                        settings.put("s3_" + key.replaceFirst("^(backup\\.)?s3_", ""), value));
+        s3.forEach((key, value) ->
+                settings.put("s3_" + key.replaceFirst("^(backup\\.)?s3_", ""), value));
         return BackupStore.open(
                 Optional.ofNullable(location)
                         .or(() -> BackupConfig.location(values))
-                        .orElseThrow(
-                                () ->
-                                        new UsageException(
-                                                "name the folder or URL of the backups, or a --config with backup.folder or backup.url")),
+                        .orElseThrow(() ->
+                                new UsageException(
+                                        "name the folder or URL of the backups, or a --config with backup.folder or backup.url")),
                 settings);
     }
 

@@ -53,17 +53,14 @@ public record BackupStore(String location, ObjectStore store) implements AutoClo
         List<ArchiveId> matching =
                 all.stream()
                         .filter(id -> isNamed(id, name))
-                        .filter(
-                                id ->
-                                        NamespaceArchive.of(id)
-                                                .map(NamespaceArchive::name)
-                                                .equals(namespace))
-                        .filter(
-                                id ->
-                                        group.isEmpty()
-                                                || id.history()
-                                                        .contains(
-                                                                "-group-" + group.getAsInt() + "-"))
+                        .filter(id ->
+                                NamespaceArchive.of(id)
+                                        .map(NamespaceArchive::name)
+                                        .equals(namespace))
+                        .filter(id ->
+                                group.isEmpty()
+                                        || id.history()
+                                                .contains("-group-" + group.getAsInt() + "-"))
                         .toList();
         if (matching.isEmpty()) {
             throw new UsageException(

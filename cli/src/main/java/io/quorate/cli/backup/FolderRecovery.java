@@ -95,13 +95,12 @@ public final class FolderRecovery {
         }
         Restoration.runAll(restorations, done -> {});
         plan.states()
-                .forEach(
-                        (name, state) ->
-                                notices.accept(
-                                        "namespace "
-                                                + name
-                                                + " continues from position "
-                                                + state.position()));
+                .forEach((name, state) ->
+                        notices.accept(
+                                "namespace "
+                                        + name
+                                        + " continues from position "
+                                        + state.position()));
         plan.warning().ifPresent(notices);
         Path kept = unusedName(info.cluster() + "-" + info.position());
         DurableFiles.move(file, kept);

@@ -127,10 +127,8 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
     private int restoredGroups(List<NamespaceStatus> all, List<String> without, Path file)
             throws IOException {
         if (all.stream()
-                .noneMatch(
-                        each ->
-                                lacksReplicas(each)
-                                        && !without.contains(each.getEntry().getName()))) {
+                .noneMatch(each ->
+                        lacksReplicas(each) && !without.contains(each.getEntry().getName()))) {
             return 0;
         }
         Path beside = BackupOutput.isPipe(file) ? null : file.toAbsolutePath().getParent();

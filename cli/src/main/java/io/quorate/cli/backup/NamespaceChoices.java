@@ -73,11 +73,8 @@ public final class NamespaceChoices {
             throws IOException {
         validate(backup);
         List<String> lacking = new ArrayList<>(ServerBackups.furtherNamespaces(backup));
-        lacking.removeIf(
-                name ->
-                        available.contains(name)
-                                || files.containsKey(name)
-                                || leftOut.contains(name));
+        lacking.removeIf(name ->
+                available.contains(name) || files.containsKey(name) || leftOut.contains(name));
         if (!lacking.isEmpty()) {
             throw new IOException(
                     "the saved cluster had further namespaces: %s. No node was written, since %s; to go without their data, add %s %s"

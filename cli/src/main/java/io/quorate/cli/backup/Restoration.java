@@ -303,11 +303,10 @@ public final class Restoration {
         boolean isRepeated = hasUnfinishedNamespaces();
         return !Files.exists(target)
                 || MoreFiles.listFiles(target).stream()
-                        .allMatch(
-                                file ->
-                                        IGNORED.contains(file.getFileName().toString())
-                                                || SetAside.isSetAside(file)
-                                                || (isRepeated && file.equals(namespaces())));
+                        .allMatch(file ->
+                                IGNORED.contains(file.getFileName().toString())
+                                        || SetAside.isSetAside(file)
+                                        || (isRepeated && file.equals(namespaces())));
     }
 
     /** Writes the engine's first log records, and the {@link RestoredState} as a snapshot. */

@@ -45,12 +45,11 @@ public record RestoreReport(RestorePlan plan) {
                         .put("name", entry.getName())
                         .put("restored", plan.stateOf(entry).isPresent());
         plan.stateOf(entry)
-                .ifPresent(
-                        state ->
-                                add(state.reach(), json)
-                                        .put("position", state.position())
-                                        .put("engine", entry.getEngine())
-                                        .put("nodes", entry.getNodesList()));
+                .ifPresent(state ->
+                        add(state.reach(), json)
+                                .put("position", state.position())
+                                .put("engine", entry.getEngine())
+                                .put("nodes", entry.getNodesList()));
         return json;
     }
 

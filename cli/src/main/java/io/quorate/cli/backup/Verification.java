@@ -129,10 +129,9 @@ public record Verification(
         Verification further =
                 new Verification(
                         options,
-                        since.filter(
-                                point ->
-                                        point.equals(RestorePoint.LATEST)
-                                                || point instanceof RestorePoint.Time),
+                        since.filter(point ->
+                                point.equals(RestorePoint.LATEST)
+                                        || point instanceof RestorePoint.Time),
                         ageMax,
                         logInterval,
                         err);

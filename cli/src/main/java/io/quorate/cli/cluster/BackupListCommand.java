@@ -200,15 +200,14 @@ final class BackupListCommand extends ArchiveCommand {
         // 'cluster restore' would take a further namespace's position for one of default.
         String undo = contents.namespace().map(name -> "--from " + name + " --at ").orElse("--at ");
         Table table = new Table("TIME", "POSITION", "UNDO WITH", "COMMAND");
-        lines.forEach(
-                line ->
-                        table.row(
-                                Instant.ofEpochMilli(line.timeMillis()),
-                                line.position(),
-                                contents.coverage().has(line.position() - 1)
-                                        ? undo + (line.position() - 1)
-                                        : "not restorable",
-                                line.text()));
+        lines.forEach(line ->
+                table.row(
+                        Instant.ofEpochMilli(line.timeMillis()),
+                        line.position(),
+                        contents.coverage().has(line.position() - 1)
+                                ? undo + (line.position() - 1)
+                                : "not restorable",
+                        line.text()));
         table.print(out(), "UNDO WITH");
     }
 
@@ -246,11 +245,8 @@ final class BackupListCommand extends ArchiveCommand {
                         .put("problems", contents.problems());
         contents.namespace().ifPresent(name -> json.put("namespace", name));
         contents.commands()
-                .ifPresent(
-                        lines ->
-                                json.put(
-                                        "commands",
-                                        lines.stream().map(BackupListCommand::json).toList()));
+                .ifPresent(lines ->
+                        json.put("commands", lines.stream().map(BackupListCommand::json).toList()));
         return json;
     }
 

@@ -19,11 +19,9 @@ final class BackupText {
     /** The lines about backups in the output of {@code status}; none if no node has any. */
     static List<String> lines(Collection<StatusReply> nodes) {
         return BackupSummary.of(nodes).stream()
-                .flatMap(
-                        summary ->
-                                Stream.concat(
-                                        Stream.of(line(summary.progress())),
-                                        summary.notes().stream()))
+                .flatMap(summary ->
+                        Stream.concat(
+                                Stream.of(line(summary.progress())), summary.notes().stream()))
                 .toList();
     }
 

@@ -178,10 +178,8 @@ final class BackupVerifyCommand extends ArchiveCommand {
                         "namespaces",
                         results.stream()
                                 .skip(1)
-                                .map(
-                                        each ->
-                                                json(each, each.isGood())
-                                                        .put("name", each.namespace()))
+                                .map(each ->
+                                        json(each, each.isGood()).put("name", each.namespace()))
                                 .toList())
                 .put("leftOut", leftOut);
     }
@@ -251,11 +249,10 @@ final class BackupVerifyCommand extends ArchiveCommand {
                         Amount.of(report.logObjects(), "log objects"),
                         Amount.of(report.digestsCompared(), "digests"));
         report.digest()
-                .ifPresent(
-                        digest ->
-                                out().printf(
-                                                "the state at position %s has the digest %s%n",
-                                                report.position(), digest));
+                .ifPresent(digest ->
+                        out().printf(
+                                        "the state at position %s has the digest %s%n",
+                                        report.position(), digest));
         if (report.problems().isEmpty()) {
             result.ranges().forEach(range -> out().println(BackupListCommand.text(range)));
             if (!report.isIntact()) {

@@ -85,13 +85,12 @@ record CheckScope(List<NamespaceStatus> namespaces, List<String> leftOut) {
                         .toList(),
                 all.stream()
                         .filter(each -> !RunningQuorum.shouldServe(each))
-                        .map(
-                                each ->
-                                        "namespace "
-                                                + each.getEntry().getName()
-                                                + " ("
-                                                + each.getState()
-                                                + ")")
+                        .map(each ->
+                                "namespace "
+                                        + each.getEntry().getName()
+                                        + " ("
+                                        + each.getState()
+                                        + ")")
                         .toList());
     }
 

@@ -104,11 +104,10 @@ final class ClusterAddCommand extends MemberChangeCommand {
         Optional<ManagedNodes> managed =
                 ManagedNodes.of(this, spec).map(nodes -> nodes.inZone(zone));
         if (address.isEmpty()) {
-            return managed.orElseThrow(
-                            () ->
-                                    new UsageException(
-                                            "name the node's --address, or the --dir of a cluster"
-                                                    + " that 'quorate up' has started"))
+            return managed.orElseThrow(() ->
+                            new UsageException(
+                                    "name the node's --address, or the --dir of a cluster"
+                                            + " that 'quorate up' has started"))
                     .add(admin, id, address, clientAddress, ifVersion);
         }
         try {
@@ -133,16 +132,16 @@ final class ClusterAddCommand extends MemberChangeCommand {
     private void printHowToStart(Path config, NodeId id) {
         err().printf(
                         """
-    To start node %s on this machine, add these lines to %s
+                        To start node %s on this machine, add these lines to %s
 
-    [[cluster.members]]
-    id = %s
-    address = "%s"
-    client_address = "%s"
-    role = "learner"
+                        [[cluster.members]]
+                        id = %s
+                        address = "%s"
+                        client_address = "%s"
+                        role = "learner"
 
-    and run: %s
-    """,
+                        and run: %s
+                        """,
                         id,
                         config,
                         id,

@@ -41,11 +41,8 @@ abstract class ClusterCommand extends BaseCommand {
                 clients.add(client);
                 calls.add(
                         client.status(false)
-                                .thenAccept(
-                                        status ->
-                                                first.complete(
-                                                        Optional.of(
-                                                                new Answer(endpoint, status)))));
+                                .thenAccept(status ->
+                                        first.complete(Optional.of(new Answer(endpoint, status)))));
             }
             CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
                     .whenComplete((all, failure) -> first.complete(Optional.empty()));

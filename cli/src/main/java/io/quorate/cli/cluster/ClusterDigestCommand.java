@@ -102,13 +102,8 @@ final class ClusterDigestCommand extends ClusterCommand {
         table.print(out());
         reply.getMemberDigestsList().stream()
                 .filter(member -> !member.getDetail().isEmpty())
-                .forEach(
-                        member ->
-                                out().println(
-                                                "node "
-                                                        + member.getNode()
-                                                        + ": "
-                                                        + member.getDetail()));
+                .forEach(member ->
+                        out().println("node " + member.getNode() + ": " + member.getDetail()));
         out().println(
                         verdict == Verdict.OPEN
                                 ? "not all nodes could be compared"
@@ -143,21 +138,19 @@ final class ClusterDigestCommand extends ClusterCommand {
                                 scope.isComplete() ? Verdict.EQUAL : Verdict.OPEN,
                                 BinaryOperator.maxBy(Comparator.<Verdict>naturalOrder()));
         List<Json> results = new ArrayList<>();
-        all.forEach(
-                (name, nodes) ->
-                        results.add(json(nodes, DigestRounds.verdict(nodes)).put("name", name)));
+        all.forEach((name, nodes) ->
+                results.add(json(nodes, DigestRounds.verdict(nodes)).put("name", name)));
         report(scope.addTo(json(first, worst), results), () -> print(all, scope, worst));
         return worst.exitCode();
     }
 
     private void print(Map<String, NodeReplies> all, CheckScope scope, Verdict worst) {
-        all.forEach(
-                (name, nodes) -> {
-                    if (all.size() > 1) {
-                        out().println("namespace " + name);
-                    }
-                    print(nodes);
-                });
+        all.forEach((name, nodes) -> {
+            if (all.size() > 1) {
+                out().println("namespace " + name);
+            }
+            print(nodes);
+        });
         scope.printLeftOut(out());
         Set<String> names =
                 Maps.filterValues(all, nodes -> DigestRounds.verdict(nodes) == worst).keySet();

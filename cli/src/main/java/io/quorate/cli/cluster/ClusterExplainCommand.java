@@ -62,14 +62,13 @@ final class ClusterExplainCommand extends ClusterCommand {
     private static List<String> problems(NamespaceStatus namespace) {
         return namespace.getReplicasList().stream()
                 .filter(replica -> !replica.getUp() || !replica.getState().getProblem().isEmpty())
-                .map(
-                        replica ->
-                                "node "
-                                        + replica.getNode()
-                                        + ": "
-                                        + (replica.getUp()
-                                                ? replica.getState().getProblem()
-                                                : "it is down"))
+                .map(replica ->
+                        "node "
+                                + replica.getNode()
+                                + ": "
+                                + (replica.getUp()
+                                        ? replica.getState().getProblem()
+                                        : "it is down"))
                 .toList();
     }
 
@@ -90,12 +89,11 @@ final class ClusterExplainCommand extends ClusterCommand {
                 isLocal
                         ? TypedName.in("'quorate cluster recover" + endpoints().again() + "'")
                         : salvage;
-        lines.forEach(
-                line ->
-                        out().println(
-                                        line.replace(
-                                                salvage + " saves what the remaining",
-                                                command + " saves what the remaining")));
+        lines.forEach(line ->
+                out().println(
+                                line.replace(
+                                        salvage + " saves what the remaining",
+                                        command + " saves what the remaining")));
     }
 
     private static Json json(String endpoint, StatusReply reply) {

@@ -78,12 +78,11 @@ final class ClusterRecoverCommand extends ClusterCommand implements Endpoints.Wh
         sources.forEach(node -> ConfigFiles.nodeConfig(config, node));
         FolderRecovery recovery = new FolderRecovery(folder, err()::println);
         ClusterId newName = recovery.isCommitted() ? committedName(recovery) : ask(recovery);
-        return folder.exclusively(
-                () -> {
-                    FolderRecovery.Result result = recovery.run(newName, sources);
-                    print(result);
-                    return result.leftOut().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
-                });
+        return folder.exclusively(() -> {
+            FolderRecovery.Result result = recovery.run(newName, sources);
+            print(result);
+            return result.leftOut().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+        });
     }
 
     private void recoverApplication(DataFolders folders) throws IOException {
@@ -128,11 +127,10 @@ final class ClusterRecoverCommand extends ClusterCommand implements Endpoints.Wh
                 .target()
                 .ownFolder()
                 .filter(folder -> new FolderMembers(folder).isManaged())
-                .orElseThrow(
-                        () ->
-                                new UsageException(
-                                        "name the --dir of a cluster that 'quorate up' has started,"
-                                                + " or an application's --data; for any other, see 'quorate cluster salvage --help'"));
+                .orElseThrow(() ->
+                        new UsageException(
+                                "name the --dir of a cluster that 'quorate up' has started,"
+                                        + " or an application's --data; for any other, see 'quorate cluster salvage --help'"));
     }
 
     private ClusterId committedName(FolderRecovery recovery) {

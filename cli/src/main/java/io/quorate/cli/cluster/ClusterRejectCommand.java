@@ -39,7 +39,8 @@ final class ClusterRejectCommand extends ClusterCommand implements Endpoints.Who
               That effect is lost.
             - A member that has kept the effect stops, and you must replace it.
             If you can start the missing members, or go back to code that applies the
-            command, do that instead: it loses nothing.""";
+            command, do that instead: it loses nothing.\
+            """;
 
     @Parameters(
             paramLabel = "POSITION",
@@ -57,10 +58,9 @@ final class ClusterRejectCommand extends ClusterCommand implements Endpoints.Who
         requireOneApplication(nodes);
         Optional<Map.Entry<String, StatusReply>> waiting =
                 nodes.replies().entrySet().stream()
-                        .filter(
-                                node ->
-                                        node.getValue().getFailedCommands().getWaitingPosition()
-                                                == position)
+                        .filter(node ->
+                                node.getValue().getFailedCommands().getWaitingPosition()
+                                        == position)
                         .max(Comparator.comparing(node -> node.getValue().getLeading()));
         if (waiting.isPresent()) {
             reject(NodeRoute.parse(waiting.get().getKey()), waiting.get().getValue());

@@ -135,13 +135,12 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
     private static Member member(ClusterMembers members, NodeId node) {
         return members.membership()
                 .member(node)
-                .orElseThrow(
-                        () ->
-                                new UsageException(
-                                        "node "
-                                                + node
-                                                + " is not a member; 'quorate cluster add'"
-                                                + " adds a node under a new number"));
+                .orElseThrow(() ->
+                        new UsageException(
+                                "node "
+                                        + node
+                                        + " is not a member; 'quorate cluster add'"
+                                        + " adds a node under a new number"));
     }
 
     private void demoteAndRestart(

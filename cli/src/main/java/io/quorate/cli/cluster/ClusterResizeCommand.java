@@ -58,12 +58,11 @@ final class ClusterResizeCommand extends ClusterCommand implements Endpoints.Who
         Duration timeout = OptionValues.seconds("--wait", seconds);
         ManagedNodes nodes =
                 ManagedNodes.of(this, spec)
-                        .orElseThrow(
-                                () ->
-                                        new UsageException(
-                                                "name the --dir of a cluster that 'quorate up' has"
-                                                        + " started; change any other with 'quorate"
-                                                        + " cluster add' and 'quorate cluster remove'"));
+                        .orElseThrow(() ->
+                                new UsageException(
+                                        "name the --dir of a cluster that 'quorate up' has"
+                                                + " started; change any other with 'quorate"
+                                                + " cluster add' and 'quorate cluster remove'"));
         ClusterMembers members = resize(nodes, timeout);
         MembersText.warnOfTwoVoters(err(), members);
         report(MembersText.json(members), () -> MembersText.print(out(), members));

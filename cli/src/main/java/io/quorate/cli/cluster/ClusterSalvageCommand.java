@@ -108,15 +108,10 @@ final class ClusterSalvageCommand extends ClusterCommand {
             consent.requireToGoBack(plan, point, err());
         }
         print(
-                save(
-                        (target, scratch) ->
-                                ClusterSalvage.Result.ofOne(
-                                        folders.salvage(
-                                                target,
-                                                scratch,
-                                                endpoints().group(),
-                                                point,
-                                                this::warn))),
+                save((target, scratch) ->
+                        ClusterSalvage.Result.ofOne(
+                                folders.salvage(
+                                        target, scratch, endpoints().group(), point, this::warn))),
                 "next, for every member: " + restore() + " --data DIR --set-aside");
     }
 
@@ -140,19 +135,18 @@ final class ClusterSalvageCommand extends ClusterCommand {
         boolean isWhole =
                 !endpoints().isNarrowed() && survivors.get(0).mode() == DeploymentMode.REPLICATED;
         ClusterSalvage.Result saved =
-                save(
-                        (target, scratch) ->
-                                isWhole
-                                        ? new ClusterSalvage(survivors, point, scratch, this::warn)
-                                                .writeTo(target)
-                                        : ClusterSalvage.Result.ofOne(
-                                                ServerBackups.salvage(
-                                                        target,
-                                                        scratch,
-                                                        survivors,
-                                                        namespace,
-                                                        point,
-                                                        this::warn)));
+                save((target, scratch) ->
+                        isWhole
+                                ? new ClusterSalvage(survivors, point, scratch, this::warn)
+                                        .writeTo(target)
+                                : ClusterSalvage.Result.ofOne(
+                                        ServerBackups.salvage(
+                                                target,
+                                                scratch,
+                                                survivors,
+                                                namespace,
+                                                point,
+                                                this::warn)));
         print(
                 saved,
                 namespace.isPresent()
@@ -211,12 +205,8 @@ final class ClusterSalvageCommand extends ClusterCommand {
         List<NodeId> ids =
                 nodes.isEmpty()
                         ? config.members().stream().map(Config.MemberConfig::id).toList()
-                        : UsageException.ifInvalid(
-                                () ->
-                                        nodes.stream()
-                                                .map(config.numbers()::node)
-                                                .distinct()
-                                                .toList());
+                        : UsageException.ifInvalid(() ->
+                                nodes.stream().map(config.numbers()::node).distinct().toList());
         if (ids.isEmpty()) {
             throw new UsageException(
                     "the config lists no members: name a standalone node by --node N");

@@ -66,11 +66,8 @@ final class ClusterSnapshotCommand extends ClusterCommand {
         Map<String, List<Outcome>> all =
                 new LinkedHashMap<>(Map.of(NamespaceRouter.DEFAULT, first));
         scope.namespaces()
-                .forEach(
-                        each ->
-                                all.put(
-                                        each.getEntry().getName(),
-                                        ofFurther(each, members, answer)));
+                .forEach(each ->
+                        all.put(each.getEntry().getName(), ofFurther(each, members, answer)));
         List<Json> results = new ArrayList<>();
         all.forEach((name, outcomes) -> results.add(json(outcomes).put("name", name)));
         report(scope.addTo(json(first), results), () -> print(all, scope));
@@ -87,18 +84,16 @@ final class ClusterSnapshotCommand extends ClusterCommand {
         List<Outcome> outcomes = new ArrayList<>();
         for (Member member : members) {
             namespace.getReplicasList().stream()
-                    .filter(
-                            replica ->
-                                    replica.getNode() == member.id().value()
-                                            && replica.getCourse() == ReplicaStatus.Course.STAYING)
-                    .forEach(
-                            replica -> {
-                                if (replica.getUp()) {
-                                    asked.add(member);
-                                } else {
-                                    outcomes.add(new Outcome(member.id(), 0, "it is down"));
-                                }
-                            });
+                    .filter(replica ->
+                            replica.getNode() == member.id().value()
+                                    && replica.getCourse() == ReplicaStatus.Course.STAYING)
+                    .forEach(replica -> {
+                        if (replica.getUp()) {
+                            asked.add(member);
+                        } else {
+                            outcomes.add(new Outcome(member.id(), 0, "it is down"));
+                        }
+                    });
         }
         outcomes.addAll(snapshots(asked, answer, namespace.getEntry().getName()));
         outcomes.sort(Comparator.comparing(Outcome::node));
@@ -144,20 +139,18 @@ final class ClusterSnapshotCommand extends ClusterCommand {
 
     private void print(Map<String, List<Outcome>> all, CheckScope scope) {
         Maps.filterValues(all, outcomes -> !outcomes.isEmpty())
-                .forEach(
-                        (name, outcomes) -> {
-                            if (all.size() > 1) {
-                                out().println("namespace " + name);
-                            }
-                            Table table = new Table("node", "snapshot at position", "");
-                            outcomes.forEach(
-                                    each ->
-                                            table.row(
-                                                    each.node(),
-                                                    each.hasFailed() ? "-" : each.position(),
-                                                    each.error()));
-                            table.print(out());
-                        });
+                .forEach((name, outcomes) -> {
+                    if (all.size() > 1) {
+                        out().println("namespace " + name);
+                    }
+                    Table table = new Table("node", "snapshot at position", "");
+                    outcomes.forEach(each ->
+                            table.row(
+                                    each.node(),
+                                    each.hasFailed() ? "-" : each.position(),
+                                    each.error()));
+                    table.print(out());
+                });
         scope.printLeftOut(out());
     }
 

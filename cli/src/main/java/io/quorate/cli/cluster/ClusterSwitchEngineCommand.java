@@ -89,11 +89,8 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
     private Map<String, String> engineSettings() {
         String prefix = "consensus." + engine + ".";
         Map<String, String> own = new TreeMap<>();
-        settings.forEach(
-                (key, value) ->
-                        own.put(
-                                key.startsWith(prefix) ? key.substring(prefix.length()) : key,
-                                value));
+        settings.forEach((key, value) ->
+                own.put(key.startsWith(prefix) ? key.substring(prefix.length()) : key, value));
         return own;
     }
 

@@ -89,16 +89,14 @@ record DigestRounds(
         NodeReplies nodes = rounds.run();
         // A replica that is being rebuilt is no member meanwhile.
         cluster.replies()
-                .forEach(
-                        (endpoint, node) -> {
-                            if (!namespace.getMoving()
-                                    && holders.contains(node.getNode())
-                                    && nodes.replies().values().stream()
-                                            .noneMatch(
-                                                    reply -> reply.getNode() == node.getNode())) {
-                                nodes.failures().putIfAbsent(endpoint, NodeReplies.NO_REPLICA);
-                            }
-                        });
+                .forEach((endpoint, node) -> {
+                    if (!namespace.getMoving()
+                            && holders.contains(node.getNode())
+                            && nodes.replies().values().stream()
+                                    .noneMatch(reply -> reply.getNode() == node.getNode())) {
+                        nodes.failures().putIfAbsent(endpoint, NodeReplies.NO_REPLICA);
+                    }
+                });
         return nodes;
     }
 
@@ -171,21 +169,20 @@ record DigestRounds(
         }
         NodeReplies kept = now.onlyFailures();
         now.replies()
-                .forEach(
-                        (route, status) -> {
-                            if (isBehind.test(status)) {
-                                kept.failures()
-                                        .put(
-                                                route,
-                                                "node %d is behind: it has applied position %d, and another %d"
-                                                        .formatted(
-                                                                status.getNode(),
-                                                                status.getApplied(),
-                                                                target));
-                            } else {
-                                kept.add(route, requireNonNull(round.replies().get(route)));
-                            }
-                        });
+                .forEach((route, status) -> {
+                    if (isBehind.test(status)) {
+                        kept.failures()
+                                .put(
+                                        route,
+                                        "node %d is behind: it has applied position %d, and another %d"
+                                                .formatted(
+                                                        status.getNode(),
+                                                        status.getApplied(),
+                                                        target));
+                    } else {
+                        kept.add(route, requireNonNull(round.replies().get(route)));
+                    }
+                });
         return kept;
     }
 
@@ -194,9 +191,8 @@ record DigestRounds(
         if (nodes.replies().values().stream()
                 .anyMatch(reply -> !reply.getNamespaceName().isEmpty())) {
             nodes.missingMembers()
-                    .forEach(
-                            endpoint ->
-                                    nodes.failures().putIfAbsent(endpoint, NodeReplies.NO_REPLICA));
+                    .forEach(endpoint ->
+                            nodes.failures().putIfAbsent(endpoint, NodeReplies.NO_REPLICA));
         }
         nodes.unaskedMembers().forEach(node -> nodes.failures().put("node " + node, UNASKED));
         return nodes;

@@ -152,11 +152,10 @@ final class LearnerWait {
 
     private static String contactProblem(ClusterMembers members, NodeId node) {
         return sinceContactMillis(members, node)
-                .map(
-                        age ->
-                                ContactWatch.isSilent(age)
-                                        ? "; the last contact was " + age / 1_000 + " s ago"
-                                        : "")
+                .map(age ->
+                        ContactWatch.isSilent(age)
+                                ? "; the last contact was " + age / 1_000 + " s ago"
+                                : "")
                 .orElse("; the leader has had no contact with it yet: is it running?");
     }
 }

@@ -37,22 +37,24 @@ final class LossConsent {
     void requireToGoBack(String plan, RestorePoint point, PrintWriter err) throws IOException {
         String risks =
                 """
-            It goes back to %s:
-            - All later writes are left out, so a lock may be granted twice.
-            - Once you restore it, never start the old nodes on their old files again."""
+                It goes back to %s:
+                - All later writes are left out, so a lock may be granted twice.
+                - Once you restore it, never start the old nodes on their old files again.\
+                """
                         .formatted(point);
         require(plan, risks, err);
     }
 
     private static String risks(String numbers, String oldStart) {
         return """
-            Without a quorum, nobody can tell which of the last writes were committed:
-            - Acknowledged writes that reached only the lost nodes are lost. Their
-              %s are not used again, but a lock may be granted twice.
-            - Writes that were never acknowledged may take effect.
-            - Nodes that return cannot join the new cluster. A quorum of them would
-              continue the old one, so never start them with %s.
-            If the lost nodes can still be started, do that instead: it loses nothing."""
+        Without a quorum, nobody can tell which of the last writes were committed:
+        - Acknowledged writes that reached only the lost nodes are lost. Their
+          %s are not used again, but a lock may be granted twice.
+        - Writes that were never acknowledged may take effect.
+        - Nodes that return cannot join the new cluster. A quorum of them would
+          continue the old one, so never start them with %s.
+        If the lost nodes can still be started, do that instead: it loses nothing.\
+        """
                 .formatted(numbers, oldStart);
     }
 

@@ -185,14 +185,13 @@ final class ManagedNodes {
 
     /** Starts a node, unless it is already running. */
     private void start(NodeId node) throws IOException, InterruptedException {
-        folder.exclusively(
-                () -> {
-                    if (folder.process(node).isEmpty()) {
-                        ConfigFiles.refuse(ConfigFiles.mistakes(members.config(), List.of(node)));
-                        folder.start(node, program());
-                    }
-                    return 0;
-                });
+        folder.exclusively(() -> {
+            if (folder.process(node).isEmpty()) {
+                ConfigFiles.refuse(ConfigFiles.mistakes(members.config(), List.of(node)));
+                folder.start(node, program());
+            }
+            return 0;
+        });
     }
 
     /** The class of the root command, which has the {@code main} method. */
@@ -207,24 +206,18 @@ final class ManagedNodes {
         if (folder.process(node).isEmpty()) {
             new NodeFolder(ConfigFiles.nodeConfig(members.config(), node).dataDirectory())
                     .setAside()
-                    .ifPresent(
-                            to ->
-                                    command.err()
-                                            .println(
-                                                    "the old files of node "
-                                                            + node
-                                                            + " are in "
-                                                            + to));
+                    .ifPresent(to ->
+                            command.err()
+                                    .println("the old files of node " + node + " are in " + to));
             start(node);
         }
     }
 
     void stop(NodeId node) throws IOException, InterruptedException {
-        folder.exclusively(
-                () -> {
-                    folder.stop(node);
-                    return 0;
-                });
+        folder.exclusively(() -> {
+            folder.stop(node);
+            return 0;
+        });
     }
 
     /** Stops the nodes that were removed from the cluster, and deletes them from the config. */

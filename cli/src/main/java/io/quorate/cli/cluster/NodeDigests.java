@@ -49,21 +49,18 @@ final class NodeDigests implements AutoCloseable {
     NodeReplies ask(NodeReplies nodes, Function<LongOperations, StatusReply> call) {
         Map<String, CompletableFuture<StatusReply>> calls = new TreeMap<>();
         nodes.replies()
-                .forEach(
-                        (route, status) -> {
-                            LongOperations node = callsTo(route);
-                            calls.put(
-                                    route,
-                                    CompletableFuture.supplyAsync(() -> call.apply(node), THREADS)
-                                            .whenComplete(
-                                                    (reply, failure) ->
-                                                            progress.onDone(status.getNode())));
-                        });
+                .forEach((route, status) -> {
+                    LongOperations node = callsTo(route);
+                    calls.put(
+                            route,
+                            CompletableFuture.supplyAsync(() -> call.apply(node), THREADS)
+                                    .whenComplete(
+                                            (reply, failure) -> progress.onDone(status.getNode())));
+                });
         NodeReplies later = nodes.onlyFailures();
         nodes.replies()
-                .forEach(
-                        (route, before) ->
-                                add(later, route, before, requireNonNull(calls.get(route))));
+                .forEach((route, before) ->
+                        add(later, route, before, requireNonNull(calls.get(route))));
         return later;
     }
 

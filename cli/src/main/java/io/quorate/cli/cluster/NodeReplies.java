@@ -84,21 +84,20 @@ public record NodeReplies(
     Set<String> missingMembers() {
         Set<String> routes = new TreeSet<>();
         Set<String> relayed = new TreeSet<>();
-        replies.forEach(
-                (route, reply) -> {
-                    for (MemberStatus member : reply.getMembersList()) {
-                        NodeId id = NodeId.of(member.getNode());
-                        // All replicas of an application relay, and one is enough.
-                        if (!hasReplied(reply.getCluster(), id)
-                                && (!GroupStatus.isOfApplication(reply)
-                                        || relayed.add(reply.getCluster() + "/" + id))) {
-                            routes.add(
-                                    NodeRoute.parse(route)
-                                            .toMember(reply, id, member.getClientAddress())
-                                            .toString());
-                        }
-                    }
-                });
+        replies.forEach((route, reply) -> {
+            for (MemberStatus member : reply.getMembersList()) {
+                NodeId id = NodeId.of(member.getNode());
+                // All replicas of an application relay, and one is enough.
+                if (!hasReplied(reply.getCluster(), id)
+                        && (!GroupStatus.isOfApplication(reply)
+                                || relayed.add(reply.getCluster() + "/" + id))) {
+                    routes.add(
+                            NodeRoute.parse(route)
+                                    .toMember(reply, id, member.getClientAddress())
+                                    .toString());
+                }
+            }
+        });
         routes.remove("");
         return routes;
     }
@@ -127,31 +126,24 @@ public record NodeReplies(
      */
     Map<String, Map<String, StatusReply>> clusters() {
         Map<String, Map<String, StatusReply>> clusters = new TreeMap<>();
-        replies.forEach(
-                (endpoint, reply) -> {
-                    String name =
-                            reply.getMode().equals(DeploymentMode.STANDALONE.word())
-                                    ? reply.getCluster() + " at " + endpoint
-                                    : reply.getCluster();
-                    clusters.computeIfAbsent(name, each -> new TreeMap<>()).put(endpoint, reply);
-                });
+        replies.forEach((endpoint, reply) -> {
+            String name =
+                    reply.getMode().equals(DeploymentMode.STANDALONE.word())
+                            ? reply.getCluster() + " at " + endpoint
+                            : reply.getCluster();
+            clusters.computeIfAbsent(name, each -> new TreeMap<>()).put(endpoint, reply);
+        });
         return clusters;
     }
 
     /** Whether two nodes have the same cluster's name, but different histories. */
     boolean hasNamesakes() {
         return clusters().values().stream()
-                .anyMatch(
-                        nodes ->
-                                nodes.values().stream()
-                                        .anyMatch(
-                                                one ->
-                                                        nodes.values().stream()
-                                                                .anyMatch(
-                                                                        other ->
-                                                                                areOfTwoHistories(
-                                                                                        one,
-                                                                                        other))));
+                .anyMatch(nodes ->
+                        nodes.values().stream()
+                                .anyMatch(one ->
+                                        nodes.values().stream()
+                                                .anyMatch(other -> areOfTwoHistories(one, other))));
     }
 
     /**
@@ -175,9 +167,8 @@ public record NodeReplies(
     List<Json> toJson(BiFunction<String, StatusReply, Json> ofReply) {
         List<Json> rows = new ArrayList<>();
         replies.forEach((endpoint, reply) -> rows.add(ofReply.apply(endpoint, reply)));
-        failures.forEach(
-                (endpoint, why) ->
-                        rows.add(new Json().put("endpoint", endpoint).put("error", why)));
+        failures.forEach((endpoint, why) ->
+                rows.add(new Json().put("endpoint", endpoint).put("error", why)));
         return rows;
     }
 
@@ -195,11 +186,8 @@ public record NodeReplies(
     boolean serves() {
         return !replies.isEmpty()
                 && clusters().values().stream()
-                        .allMatch(
-                                each ->
-                                        ClusterVerdict.of(each.values(), Instant.now())
-                                                .state()
-                                                .serves());
+                        .allMatch(each ->
+                                ClusterVerdict.of(each.values(), Instant.now()).state().serves());
     }
 
     void add(String endpoint, StatusReply answer) {
@@ -215,9 +203,8 @@ public record NodeReplies(
      */
     void renew(Function<String, CompletableFuture<StatusReply>> ask) {
         Map<String, CompletableFuture<StatusReply>> again = new TreeMap<>();
-        replies.forEach(
-                (endpoint, old) ->
-                        again.put(endpoint, ask.apply(endpoint).exceptionally(failure -> old)));
+        replies.forEach((endpoint, old) ->
+                again.put(endpoint, ask.apply(endpoint).exceptionally(failure -> old)));
         again.forEach(
                 (endpoint, reply) -> replies.put(endpoint, StoppedNodes.withoutRole(reply.join())));
     }

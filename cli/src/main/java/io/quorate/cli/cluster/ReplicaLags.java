@@ -30,11 +30,10 @@ final class ReplicaLags {
         behind.put(
                 quorum.namespace(),
                 quorum.running().stream()
-                        .filter(
-                                node ->
-                                        unable.contains(node)
-                                                || !lags.containsKey(node)
-                                                || decided - lags.get(node) < goal)
+                        .filter(node ->
+                                unable.contains(node)
+                                        || !lags.containsKey(node)
+                                        || decided - lags.get(node) < goal)
                         .collect(Collectors.toSet()));
     }
 

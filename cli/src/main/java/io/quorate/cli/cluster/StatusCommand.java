@@ -66,15 +66,14 @@ public final class StatusCommand extends JsonCommand {
         }
         boolean isTerminal = Terminal.isTerminal(out());
         try {
-            return EndedByShutdown.run(
-                    () -> {
-                        while (!out().checkError()) {
-                            endpoints.restartTimeout();
-                            show(isTerminal && !json() ? CLEAR_SCREEN : "");
-                            Thread.sleep(WATCH_MILLIS);
-                        }
-                        return ExitCode.DONE;
-                    });
+            return EndedByShutdown.run(() -> {
+                while (!out().checkError()) {
+                    endpoints.restartTimeout();
+                    show(isTerminal && !json() ? CLEAR_SCREEN : "");
+                    Thread.sleep(WATCH_MILLIS);
+                }
+                return ExitCode.DONE;
+            });
         } catch (InterruptedException e) {
             return ExitCode.DONE;
         }

@@ -65,12 +65,11 @@ final class StatusRound implements AutoCloseable {
 
     /** Does not wait again for members that have just failed, given with their reasons. */
     StatusRound without(Map<String, String> failures) {
-        failures.forEach(
-                (endpoint, why) ->
-                        outcomes.put(
-                                endpoint,
-                                CompletableFuture.completedFuture(
-                                        nodes -> nodes.failures().put(endpoint, why))));
+        failures.forEach((endpoint, why) ->
+                outcomes.put(
+                        endpoint,
+                        CompletableFuture.completedFuture(
+                                nodes -> nodes.failures().put(endpoint, why))));
         return this;
     }
 
@@ -112,10 +111,8 @@ final class StatusRound implements AutoCloseable {
         Optional<String> name =
                 HostPort.findLenient(NodeRoute.parse(route).endpoint())
                         .map(HostPort::host)
-                        .filter(
-                                host ->
-                                        HostLookups.isName(host)
-                                                && LOOKUPS.addresses(host).isEmpty());
+                        .filter(host ->
+                                HostLookups.isName(host) && LOOKUPS.addresses(host).isEmpty());
         if (name.isEmpty()) {
             return status(route, this::left);
         }

@@ -75,13 +75,12 @@ final class StatusText {
     static void print(PrintWriter out, NodeReplies nodes, Endpoints endpoints) {
         Instant now = Instant.now();
         Map<String, Map<String, StatusReply>> clusters = nodes.clusters();
-        clusters.forEach(
-                (name, replies) -> {
-                    if (clusters.size() > 1) {
-                        out.println("cluster " + name);
-                    }
-                    new StatusText(replies, now).print(out);
-                });
+        clusters.forEach((name, replies) -> {
+            if (clusters.size() > 1) {
+                out.println("cluster " + name);
+            }
+            new StatusText(replies, now).print(out);
+        });
         if (clusters.isEmpty()) {
             out.println(ClusterVerdict.of(List.of(), now).text(Instant::toString));
         }

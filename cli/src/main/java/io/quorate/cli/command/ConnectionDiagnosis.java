@@ -62,11 +62,8 @@ final class ConnectionDiagnosis {
         for (String endpoint : config.endpoints()) {
             causes.put(endpoint, CompletableFuture.supplyAsync(() -> cause(endpoint), PROBES));
         }
-        causes.forEach(
-                (endpoint, cause) ->
-                        endpoints
-                                .computeIfAbsent(cause.join(), each -> new ArrayList<>())
-                                .add(endpoint));
+        causes.forEach((endpoint, cause) ->
+                endpoints.computeIfAbsent(cause.join(), each -> new ArrayList<>()).add(endpoint));
     }
 
     /** The problem, in one line. */

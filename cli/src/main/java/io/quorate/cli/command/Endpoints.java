@@ -248,14 +248,9 @@ public final class Endpoints {
             ConfigFiles.printWarnings(UsageException.ifInvalid(credentials::warnings), err);
         }
         KvClientConfig own =
-                UsageException.ifInvalid(
-                        () ->
-                                new KvClientConfig(
-                                        endpoints,
-                                        timeout,
-                                        true,
-                                        protocol(),
-                                        credentials.security()));
+                UsageException.ifInvalid(() ->
+                        new KvClientConfig(
+                                endpoints, timeout, true, protocol(), credentials.security()));
         lastConfig = own.as(own.security().naming(effective().cluster(own)));
         return lastConfig;
     }

@@ -110,10 +110,8 @@ public final class StandardOutput extends PrintWriter {
             byte[] bytes = ByteText.bytes(text);
             for (int from = 0; from < bytes.length; from += CHUNK_BYTES) {
                 int part = from;
-                attempt(
-                        () ->
-                                buffer.write(
-                                        bytes, part, Math.min(CHUNK_BYTES, bytes.length - part)));
+                attempt(() ->
+                        buffer.write(bytes, part, Math.min(CHUNK_BYTES, bytes.length - part)));
             }
         }
 

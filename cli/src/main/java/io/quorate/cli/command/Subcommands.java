@@ -60,14 +60,13 @@ public final class Subcommands {
         List<String> rest =
                 name.map(found -> words.subList(words.indexOf(found) + 1, words.size()))
                         .orElse(List.of());
-        known.forEach(
-                (each, definition) -> {
-                    if (name.isEmpty() || name.get().equals(each)) {
-                        CommandLine below = new CommandLine(definition);
-                        addNamed(below, rest);
-                        command.addSubcommand(each, below);
-                    }
-                });
+        known.forEach((each, definition) -> {
+            if (name.isEmpty() || name.get().equals(each)) {
+                CommandLine below = new CommandLine(definition);
+                addNamed(below, rest);
+                command.addSubcommand(each, below);
+            }
+        });
         return name.isPresent();
     }
 }

@@ -27,12 +27,8 @@ public final class TargetCluster {
             Optional<List<String>> listed, Optional<FolderAccess> folder, String protocol) {
         this.endpoints =
                 listed.or(() -> folder.map(found -> found.requireEndpoints(protocol)))
-                        .orElseGet(
-                                () ->
-                                        List.of(
-                                                "localhost:"
-                                                        + KvProtocol.named(protocol)
-                                                                .defaultPort()));
+                        .orElseGet(() ->
+                                List.of("localhost:" + KvProtocol.named(protocol).defaultPort()));
         this.folder = folder;
         this.protocol = protocol;
         this.endpointsListed = listed.isPresent();

@@ -44,12 +44,11 @@ final class HistoryFiles {
             Event event = events.get(index);
             String steps =
                     event.transaction().steps().stream()
-                            .map(
-                                    step ->
-                                            inEdn(
-                                                    event.type() == History.Type.OK
-                                                            ? step
-                                                            : step.asInvoked()))
+                            .map(step ->
+                                    inEdn(
+                                            event.type() == History.Type.OK
+                                                    ? step
+                                                    : step.asInvoked()))
                             .collect(Collectors.joining(" "));
             out.write(
                     String.format(

@@ -74,12 +74,11 @@ final class WritesLoad implements Load {
             recorded.write(key.toUtf8(), inBase64(value));
             long sent = System.nanoTime();
             client.put(KvStore.DEFAULT_COLUMN_FAMILY, key, value)
-                    .whenComplete(
-                            (version, failure) -> {
-                                recorded.end(failure);
-                                onCompleted(current, sent, failure);
-                                outstanding.release();
-                            });
+                    .whenComplete((version, failure) -> {
+                        recorded.end(failure);
+                        onCompleted(current, sent, failure);
+                        outstanding.release();
+                    });
             tally.started();
         }
         outstanding.acquire(OUTSTANDING);
@@ -143,13 +142,11 @@ final class WritesLoad implements Load {
     private CompletableFuture<Optional<Bytes>> read(KvClient replica, Bytes key) {
         History.Transaction recorded = history.begin();
         return replica.get(KvStore.DEFAULT_COLUMN_FAMILY, key, LOCAL)
-                .thenApply(
-                        value -> {
-                            recorded.read(
-                                    key.toUtf8(), value.map(WritesLoad::inBase64).orElse(null));
-                            recorded.end(null);
-                            return value;
-                        });
+                .thenApply(value -> {
+                    recorded.read(key.toUtf8(), value.map(WritesLoad::inBase64).orElse(null));
+                    recorded.end(null);
+                    return value;
+                });
     }
 
     private static String inBase64(Bytes value) {

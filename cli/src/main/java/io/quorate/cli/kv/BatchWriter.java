@@ -131,16 +131,12 @@ final class BatchWriter implements AutoCloseable {
         int half = puts.size() / 2;
         return session.commit(Transaction.blind(puts.toArray(new Mutation[0])))
                 .thenApply(version -> confirmed.addAndGet(puts.size()))
-                .exceptionallyCompose(
-                        failure ->
-                                half > 0 && DeletionInParts.isTooLarge(failure)
-                                        ? commit(puts.subList(0, half))
-                                                .thenCompose(
-                                                        first ->
-                                                                commit(
-                                                                        puts.subList(
-                                                                                half, puts.size())))
-                                        : CompletableFuture.failedFuture(failure));
+                .exceptionallyCompose(failure ->
+                        half > 0 && DeletionInParts.isTooLarge(failure)
+                                ? commit(puts.subList(0, half))
+                                        .thenCompose(
+                                                first -> commit(puts.subList(half, puts.size())))
+                                : CompletableFuture.failedFuture(failure));
     }
 
     private CompletableFuture<Long> putUntil(Instant deadline, EntryLine entry) {

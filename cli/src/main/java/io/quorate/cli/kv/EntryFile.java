@@ -90,13 +90,12 @@ final class EntryFile {
     /** A warning for each field that was not imported. */
     List<String> warnings() {
         return unknownFields.entrySet().stream()
-                .map(
-                        field ->
-                                "%s:%s: the field '%s' is not imported; an entry has only cf, key, keyHex, value, valueHex and expiresAt"
-                                        .formatted(
-                                                name,
-                                                field.getValue(),
-                                                LineTokenizer.shown(field.getKey())))
+                .map(field ->
+                        "%s:%s: the field '%s' is not imported; an entry has only cf, key, keyHex, value, valueHex and expiresAt"
+                                .formatted(
+                                        name,
+                                        field.getValue(),
+                                        LineTokenizer.shown(field.getKey())))
                 .toList();
     }
 }

@@ -102,13 +102,12 @@ final class GetCommand extends KvSubcommand {
                     .map(key -> transaction.get().get(kv.columnFamily(), key).join())
                     .toList();
         }
-        return kv.request(
-                client -> {
-                    OptionalLong at = given.isPresent() || asked.size() == 1 ? given : now(client);
-                    List<CompletableFuture<Optional<Bytes>>> values =
-                            asked.stream().map(key -> value(client, key, at)).toList();
-                    return values.stream().map(CompletableFuture::join).toList();
-                });
+        return kv.request(client -> {
+            OptionalLong at = given.isPresent() || asked.size() == 1 ? given : now(client);
+            List<CompletableFuture<Optional<Bytes>>> values =
+                    asked.stream().map(key -> value(client, key, at)).toList();
+            return values.stream().map(CompletableFuture::join).toList();
+        });
     }
 
     private static OptionalLong now(KvClient client) {

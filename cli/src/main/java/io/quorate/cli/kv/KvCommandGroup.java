@@ -225,13 +225,12 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
 
     /** Runs a write, after checking that the nodes belong to the expected cluster. */
     <T> T write(Function<KvClient, T> calls) {
-        return request(
-                client -> {
-                    if (shell == null) {
-                        endpoints.requireSameCluster(client);
-                    }
-                    return calls.apply(client);
-                });
+        return request(client -> {
+            if (shell == null) {
+                endpoints.requireSameCluster(client);
+            }
+            return calls.apply(client);
+        });
     }
 
     /** Like {@link #write}, for a write in several calls, each of which gets the full timeout. */

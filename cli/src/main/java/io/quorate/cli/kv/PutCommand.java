@@ -64,9 +64,8 @@ final class PutCommand extends KvSubcommand {
         Bytes bytes = value();
         return SingleWrite.done(
                 kv,
-                kv.write(
-                        client ->
-                                client.put(kv.columnFamily(), kv.bytes(key), bytes, time).join()));
+                kv.write(client ->
+                        client.put(kv.columnFamily(), kv.bytes(key), bytes, time).join()));
     }
 
     /** Whether exactly one source of the value was given. */

@@ -257,15 +257,14 @@ final class Shell implements AutoCloseable {
         line.setParameterExceptionHandler(
                 (mistake, words) -> refuse(mistake.getMessage() + "; see 'help'"));
         IExecutionStrategy run = line.getExecutionStrategy();
-        line.setExecutionStrategy(
-                parsed -> {
-                    try {
-                        group.inherit(settings);
-                    } catch (UsageException e) {
-                        return refuse(e.getMessage());
-                    }
-                    return run.execute(parsed);
-                });
+        line.setExecutionStrategy(parsed -> {
+            try {
+                group.inherit(settings);
+            } catch (UsageException e) {
+                return refuse(e.getMessage());
+            }
+            return run.execute(parsed);
+        });
         return line;
     }
 

@@ -49,31 +49,27 @@ final class WatchCommand extends KvSubcommand {
         kv.warnInTransaction("a watch");
         long changesMax = limit == null ? Long.MAX_VALUE : limit;
         Bytes start = kv.bytes(prefix);
-        return kv.request(
-                client -> {
-                    try (KvWatch watch =
-                            from == null
-                                    ? client.watch(kv.columnFamily(), start).join()
-                                    : client.watch(kv.columnFamily(), start, from)) {
-                        return show(watch, changesMax);
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                });
+        return kv.request(client -> {
+            try (KvWatch watch =
+                    from == null
+                            ? client.watch(kv.columnFamily(), start).join()
+                            : client.watch(kv.columnFamily(), start, from)) {
+                return show(watch, changesMax);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     private int show(KvWatch watch, long changesMax) throws IOException {
         ClosedPipeWatcher reader = ClosedPipeWatcher.of(() -> StandardOutput.isRead(kv.out()));
         try {
-            return EndedByShutdown.run(
-                    () -> {
-                        for (long shown = 0;
-                                shown < changesMax && !kv.out().checkError();
-                                shown++) {
-                            kv.print(line(watch.next()));
-                        }
-                        return ExitCode.DONE;
-                    });
+            return EndedByShutdown.run(() -> {
+                for (long shown = 0; shown < changesMax && !kv.out().checkError(); shown++) {
+                    kv.print(line(watch.next()));
+                }
+                return ExitCode.DONE;
+            });
         } catch (InterruptedException e) {
             return ExitCode.DONE;
         } finally {

@@ -38,24 +38,21 @@ final class ConfigText {
 
     void remove(NodeId node) {
         member(node)
-                .ifPresent(
-                        table -> {
-                            boolean hasGap =
-                                    table.first() > 0 && lines.get(table.first() - 1).isBlank();
-                            lines.subList(table.first() - (hasGap ? 1 : 0), table.end()).clear();
-                        });
+                .ifPresent(table -> {
+                    boolean hasGap = table.first() > 0 && lines.get(table.first() - 1).isBlank();
+                    lines.subList(table.first() - (hasGap ? 1 : 0), table.end()).clear();
+                });
     }
 
     void setVotes(NodeId node, boolean votes) {
         member(node)
-                .ifPresent(
-                        table -> {
-                            if (votes) {
-                                find(table, "role", ".*").ifPresent(at -> lines.remove((int) at));
-                            } else {
-                                set(table, "role", "learner");
-                            }
-                        });
+                .ifPresent(table -> {
+                    if (votes) {
+                        find(table, "role", ".*").ifPresent(at -> lines.remove((int) at));
+                    } else {
+                        set(table, "role", "learner");
+                    }
+                });
     }
 
     /**

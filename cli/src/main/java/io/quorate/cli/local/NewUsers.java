@@ -33,12 +33,12 @@ final class NewUsers {
 
     private static String header(ClusterFolder folder, String cluster) {
         return """
-            # The users of this cluster: NAME ROLE, and the user's token or certificate.
-            # Roles: read; write, which reads too; node; admin, which may do everything.
-            # To add a user:  quorate token new NAME --role ROLE --users %s
-            # Running nodes notice changes.
-            nodes node uri quorate://%s/node/*
-            """
+        # The users of this cluster: NAME ROLE, and the user's token or certificate.
+        # Roles: read; write, which reads too; node; admin, which may do everything.
+        # To add a user:  quorate token new NAME --role ROLE --users %s
+        # Running nodes notice changes.
+        nodes node uri quorate://%s/node/*
+        """
                 .formatted(folder.relativePath(folder.users()), cluster);
     }
 }

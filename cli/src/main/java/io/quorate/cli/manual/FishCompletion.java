@@ -38,12 +38,11 @@ public final class FishCompletion {
             String value = option.arity().max() > 0 ? " -r" : "";
             line(condition, names.substring(1) + value + " -d " + quoted(first(option)));
         }
-        below.forEach(
-                (name, each) -> {
-                    List<String> more = new ArrayList<>(words);
-                    more.add(name);
-                    add(each, more);
-                });
+        below.forEach((name, each) -> {
+            List<String> more = new ArrayList<>(words);
+            more.add(name);
+            add(each, more);
+        });
     }
 
     /** A fish condition: these commands have been typed, but none of the last one's subcommands. */

@@ -59,11 +59,10 @@ public final class ManualPage {
             return;
         }
         section("COMMANDS");
-        below.forEach(
-                (name, command) -> {
-                    String[] lines = command.getCommandSpec().usageMessage().description();
-                    item(name, lines.length == 0 ? "" : lines[0]);
-                });
+        below.forEach((name, command) -> {
+            String[] lines = command.getCommandSpec().usageMessage().description();
+            item(name, lines.length == 0 ? "" : lines[0]);
+        });
     }
 
     private void arguments(CommandSpec spec) {

@@ -72,10 +72,9 @@ final class MigrateCommand extends BaseCommand {
                                 .toArray(String[]::new))
                 .footer(examples(provider).toArray(String[]::new));
         new TreeMap<>(provider.flags())
-                .forEach(
-                        (name, description) ->
-                                command.addOption(
-                                        OptionSpec.builder(name).description(description).build()));
+                .forEach((name, description) ->
+                        command.addOption(
+                                OptionSpec.builder(name).description(description).build()));
     }
 
     static Stream<String> examples(MigrationProvider provider) {
@@ -89,10 +88,8 @@ final class MigrateCommand extends BaseCommand {
                 options.source(
                         endpoints.timeout(),
                         provider.flags().keySet().stream()
-                                .filter(
-                                        flag ->
-                                                Boolean.TRUE.equals(
-                                                        spec.findOption(flag).getValue()))
+                                .filter(flag ->
+                                        Boolean.TRUE.equals(spec.findOption(flag).getValue()))
                                 .collect(Collectors.toSet()));
         endpoints.limitEachCall();
         try (KvClient client = endpoints.connect()) {
@@ -210,10 +207,8 @@ final class MigrateCommand extends BaseCommand {
         @Override
         public OptionalLong requestBytesMax(String protocol) {
             return frontEnds().stream()
-                    .filter(
-                            each ->
-                                    each.getProtocol().equals(protocol)
-                                            && each.hasRequestBytesMax())
+                    .filter(each ->
+                            each.getProtocol().equals(protocol) && each.hasRequestBytesMax())
                     .mapToLong(FrontEndStatus::getRequestBytesMax)
                     .findFirst();
         }

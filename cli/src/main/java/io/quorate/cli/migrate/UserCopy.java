@@ -81,10 +81,8 @@ final class UserCopy {
                 && policies.size() == source.policies().size()
                 && source.users().stream()
                         .map(user -> user.rights().getName())
-                        .allMatch(
-                                name ->
-                                        users.contains(name)
-                                                || name.equals(AccessControl.DEFAULT_USER));
+                        .allMatch(name ->
+                                users.contains(name) || name.equals(AccessControl.DEFAULT_USER));
     }
 
     List<String> left() {
@@ -140,10 +138,8 @@ final class UserCopy {
         if (existing.isEmpty()) {
             editor.put(policy);
         }
-        return existing.filter(
-                        own ->
-                                !Set.copyOf(own.getGrantsList())
-                                        .equals(Set.copyOf(policy.getGrantsList())))
+        return existing.filter(own ->
+                        !Set.copyOf(own.getGrantsList()).equals(Set.copyOf(policy.getGrantsList())))
                 .map(own -> "the cluster has another policy of this name");
     }
 
@@ -159,10 +155,9 @@ final class UserCopy {
                                     secrets.toBuilder().addAllPasswords(passwords(user, secrets)))
                             .build());
         }
-        return problem.or(
-                () ->
-                        existing.filter(own -> !isSame(user, own))
-                                .map(own -> "the cluster has another user of this name"));
+        return problem.or(() ->
+                existing.filter(own -> !isSame(user, own))
+                        .map(own -> "the cluster has another user of this name"));
     }
 
     private Optional<String> problem(StoredUser user, UserEditor editor) {

@@ -81,21 +81,18 @@ public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
                                             ? List.of(
                                                     "node " + node + " has yet to begin a new log")
                                             : lacking(overview, node)
-                                                    .filter(
-                                                            each ->
-                                                                    each.getEntry().getNodesCount()
-                                                                            > 1)
+                                                    .filter(each ->
+                                                            each.getEntry().getNodesCount() > 1)
                                                     .map(NamespaceText::progress)
                                                     .toList(),
                             "the node is replaced, and goes on trying; 'quorate namespace list' shows how far it is");
             lacking(rebuilt, node)
-                    .forEach(
-                            each ->
-                                    Warning.print(
-                                            err,
-                                            "namespace "
-                                                    + each.getEntry().getName()
-                                                    + " had no other replica; restore it from a backup, or salvage the node's old files"));
+                    .forEach(each ->
+                            Warning.print(
+                                    err,
+                                    "namespace "
+                                            + each.getEntry().getName()
+                                            + " had no other replica; restore it from a backup, or salvage the node's old files"));
         }
     }
 
@@ -109,16 +106,13 @@ public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
 
     private static Stream<NamespaceStatus> lacking(NamespaceOverview overview, NodeId node) {
         return overview.getNamespacesList().stream()
-                .filter(
-                        each ->
-                                each.getEntry().getReady()
-                                        && each.getEntry().getNodesList().contains(node.value()))
-                .filter(
-                        each ->
-                                each.getReplicasList().stream()
-                                        .noneMatch(
-                                                replica ->
-                                                        replica.getNode() == node.value()
-                                                                && replica.getState().getVotes()));
+                .filter(each ->
+                        each.getEntry().getReady()
+                                && each.getEntry().getNodesList().contains(node.value()))
+                .filter(each ->
+                        each.getReplicasList().stream()
+                                .noneMatch(replica ->
+                                        replica.getNode() == node.value()
+                                                && replica.getState().getVotes()));
     }
 }

@@ -167,13 +167,12 @@ final class InitialStateOptions {
 
     private Optional<Config> config(Endpoints endpoints, PrintWriter err) {
         return Optional.ofNullable(configFile)
-                .or(
-                        () ->
-                                endpoints
-                                        .target()
-                                        .ownFolder()
-                                        .filter(ClusterFolder::hasConfig)
-                                        .map(ClusterFolder::config))
+                .or(() ->
+                        endpoints
+                                .target()
+                                .ownFolder()
+                                .filter(ClusterFolder::hasConfig)
+                                .map(ClusterFolder::config))
                 .map(path -> ConfigFiles.read(path, System.getenv(), List.of(), err));
     }
 
@@ -214,11 +213,10 @@ final class InitialStateOptions {
         }
         List<Archive> own =
                 named.stream()
-                        .filter(
-                                each ->
-                                        NamespaceArchive.of(each.id())
-                                                .map(NamespaceArchive::id)
-                                                .equals(running.map(Namespace::getId)))
+                        .filter(each ->
+                                NamespaceArchive.of(each.id())
+                                        .map(NamespaceArchive::id)
+                                        .equals(running.map(Namespace::getId)))
                         .toList();
         if (own.size() != 1) {
             return store.archive(archive.of(), OptionalInt.empty(), further());

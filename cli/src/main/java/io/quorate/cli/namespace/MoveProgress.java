@@ -57,10 +57,8 @@ final class MoveProgress {
 
     private static boolean hasLostTarget(NamespaceStatus namespace) {
         return namespace.getReplicasList().stream()
-                .anyMatch(
-                        replica ->
-                                replica.getCourse() == ReplicaStatus.Course.JOINING
-                                        && !replica.getUp());
+                .anyMatch(replica ->
+                        replica.getCourse() == ReplicaStatus.Course.JOINING && !replica.getUp());
     }
 
     private void tell(String line) {

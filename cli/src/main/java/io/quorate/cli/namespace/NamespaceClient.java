@@ -167,12 +167,11 @@ public final class NamespaceClient implements AutoCloseable {
         return overview.getNamespacesList().stream()
                 .filter(each -> each.getEntry().getName().equals(name))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new IllegalStateException(
-                                        "there is no namespace "
-                                                + name
-                                                + "; 'quorate namespace list' shows all"));
+                .orElseThrow(() ->
+                        new IllegalStateException(
+                                "there is no namespace "
+                                        + name
+                                        + "; 'quorate namespace list' shows all"));
     }
 
     @Override

@@ -149,17 +149,13 @@ final class NamespaceCreateCommand extends NamespaceCommand {
                                                             backup.hash().asByteBuffer()))
                                             .setSize(Files.size(backup.path()))
                                             .setSource(source.describe(backup.info())));
-            earlier.filter(
-                            each ->
-                                    each.getRestore()
-                                            .getSha256()
-                                            .equals(wanted.getRestore().getSha256()))
-                    .ifPresent(
-                            same -> {
-                                err().println(
-                                                "this continues the interrupted restore, with the options that it was given");
-                                wanted.setId(same.getId());
-                            });
+            earlier.filter(each ->
+                            each.getRestore().getSha256().equals(wanted.getRestore().getSha256()))
+                    .ifPresent(same -> {
+                        err().println(
+                                        "this continues the interrupted restore, with the options that it was given");
+                        wanted.setId(same.getId());
+                    });
             new BackupUpload(
                             client.calls(),
                             create(client, before, restoring.build()),
@@ -192,12 +188,10 @@ final class NamespaceCreateCommand extends NamespaceCommand {
                         .setEngine(engine)
                         .setQuotaBytes(limits.quotaBytes().orElse(0L))
                         .putAllPorts(Maps.filterValues(limits.ports(), port -> port != 0));
-        settings.forEach(
-                (key, value) ->
-                        namespace.putSettings(
-                                key.replaceFirst(
-                                        "^" + Pattern.quote("consensus." + engine + "."), ""),
-                                value));
+        settings.forEach((key, value) ->
+                namespace.putSettings(
+                        key.replaceFirst("^" + Pattern.quote("consensus." + engine + "."), ""),
+                        value));
         if (historyVersions != null) {
             namespace.setHistoryVersions(Math.max(1, historyVersions));
         }

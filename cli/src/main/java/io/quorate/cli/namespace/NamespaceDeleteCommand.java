@@ -84,14 +84,12 @@ final class NamespaceDeleteCommand extends NamespaceCommand {
     private static List<String> pending(NamespaceOverview overview, Namespace deleted) {
         return overview.getNodesList().stream()
                 .filter(node -> node.getUp() && node.containsReplicas(deleted.getGroup()))
-                .map(
-                        node ->
-                                ("node "
-                                                + node.getNode()
-                                                + " still has its files. "
-                                                + node.getReplicasOrThrow(deleted.getGroup())
-                                                        .getProblem())
-                                        .strip())
+                .map(node ->
+                        ("node "
+                                        + node.getNode()
+                                        + " still has its files. "
+                                        + node.getReplicasOrThrow(deleted.getGroup()).getProblem())
+                                .strip())
                 .toList();
     }
 }

@@ -134,18 +134,16 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
     private void printAddresses(PrintWriter out) {
         String name = entry().getName();
         ownAddresses()
-                .forEach(
-                        (protocol, addresses) ->
-                                out.printf(
-                                        "%-5s %s (its own)%n",
-                                        protocol,
-                                        addresses.isEmpty()
-                                                ? "open at no node"
-                                                : String.join(",", addresses)));
+                .forEach((protocol, addresses) ->
+                        out.printf(
+                                "%-5s %s (its own)%n",
+                                protocol,
+                                addresses.isEmpty()
+                                        ? "open at no node"
+                                        : String.join(",", addresses)));
         sharedAddresses()
-                .forEach(
-                        (protocol, addresses) ->
-                                out.printf("%-5s %s%n", protocol, String.join(",", addresses)));
+                .forEach((protocol, addresses) ->
+                        out.printf("%-5s %s%n", protocol, String.join(",", addresses)));
         out.printf("At a shared address, its user USER logs in as %s.USER. Try:%n", name);
         out.println(TypedName.in("  quorate kv put greeting hello --namespace " + name));
         out.println(
@@ -158,10 +156,8 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
         SortedMap<String, List<String>> all = new TreeMap<>();
         for (NamespaceNode node : overview.getNodesList()) {
             Maps.filterValues(node.getAddressesMap(), address -> !address.isEmpty())
-                    .forEach(
-                            (protocol, address) ->
-                                    all.computeIfAbsent(protocol, first -> new ArrayList<>())
-                                            .add(address));
+                    .forEach((protocol, address) ->
+                            all.computeIfAbsent(protocol, first -> new ArrayList<>()).add(address));
         }
         return all;
     }
@@ -176,16 +172,12 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
     private List<String> ownAddresses(String protocol, int port) {
         return overview.getNodesList().stream()
                 .filter(node -> ReportedPorts.state(node, entry(), protocol) == PortState.OPEN)
-                .flatMap(
-                        node ->
-                                HostPort.findLenient(node.getAddressesOrDefault(protocol, ""))
-                                        .map(
-                                                shared ->
-                                                        new HostPort(
-                                                                        shared.host(),
-                                                                        port + node.getPortOffset())
-                                                                .toString())
-                                        .stream())
+                .flatMap(node ->
+                        HostPort.findLenient(node.getAddressesOrDefault(protocol, ""))
+                                .map(shared ->
+                                        new HostPort(shared.host(), port + node.getPortOffset())
+                                                .toString())
+                                .stream())
                 .toList();
     }
 

@@ -27,13 +27,12 @@ record PlanText(NamespaceOverview overview, MovePlan plan) {
     Json json(NamespaceOverview now) {
         List<Json> moves =
                 plan.getMovesList().stream()
-                        .map(
-                                move ->
-                                        new Json()
-                                                .put("namespace", move.getName())
-                                                .put("from", from(move))
-                                                .put("to", to(move))
-                                                .put("bytes", move.getBytes()))
+                        .map(move ->
+                                new Json()
+                                        .put("namespace", move.getName())
+                                        .put("from", from(move))
+                                        .put("to", to(move))
+                                        .put("bytes", move.getBytes()))
                         .toList();
         return new Json()
                 .put("moves", moves)
@@ -49,9 +48,8 @@ record PlanText(NamespaceOverview overview, MovePlan plan) {
             return;
         }
         underWay()
-                .forEach(
-                        namespace ->
-                                out.println("under way: " + NamespaceText.progress(namespace)));
+                .forEach(namespace ->
+                        out.println("under way: " + NamespaceText.progress(namespace)));
         if (plan.getMovesCount() == 0) {
             out.println(
                     underWay().findAny().isPresent()
@@ -60,13 +58,12 @@ record PlanText(NamespaceOverview overview, MovePlan plan) {
         } else {
             Table table = new Table("NAMESPACE", "FROM", "TO", "SIZE");
             plan.getMovesList()
-                    .forEach(
-                            move ->
-                                    table.row(
-                                            move.getName(),
-                                            NamespaceText.joined(from(move)),
-                                            NamespaceText.joined(to(move)),
-                                            Amount.ofBytes(move.getBytes())));
+                    .forEach(move ->
+                            table.row(
+                                    move.getName(),
+                                    NamespaceText.joined(from(move)),
+                                    NamespaceText.joined(to(move)),
+                                    Amount.ofBytes(move.getBytes())));
             table.print(out);
         }
         out.println();

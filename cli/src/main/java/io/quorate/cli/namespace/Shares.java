@@ -58,17 +58,16 @@ record Shares(NamespaceOverview overview, MovePlan plan) {
     /** The shares after the plan. */
     List<Json> json() {
         return overview.getNodesList().stream()
-                .map(
-                        node ->
-                                new Json()
-                                        .put("node", node.getNode())
-                                        .put("zone", node.getRoom().getZone())
-                                        .put("up", node.getUp())
-                                        .put("drained", isDrained(node))
-                                        .put("diskFull", node.getRoom().getDiskFull())
-                                        .put("replicas", after(node).replicas())
-                                        .put("bytes", after(node).bytes())
-                                        .put("leaders", leaders(node)))
+                .map(node ->
+                        new Json()
+                                .put("node", node.getNode())
+                                .put("zone", node.getRoom().getZone())
+                                .put("up", node.getUp())
+                                .put("drained", isDrained(node))
+                                .put("diskFull", node.getRoom().getDiskFull())
+                                .put("replicas", after(node).replicas())
+                                .put("bytes", after(node).bytes())
+                                .put("leaders", leaders(node)))
                 .toList();
     }
 

@@ -76,10 +76,8 @@ public final class Renewal {
     public boolean isInstalled() throws IOException {
         return isPrepared()
                 && renewable().stream()
-                        .allMatch(
-                                file ->
-                                        first(file)
-                                                .equals(first(next.resolve(file.getFileName()))));
+                        .allMatch(file ->
+                                first(file).equals(first(next.resolve(file.getFileName()))));
     }
 
     /**
@@ -148,14 +146,11 @@ public final class Renewal {
         List<X509Certificate> inUse = certificatesIn(folder).stream().map(Renewal::first).toList();
         trust(
                 PemFiles.certificates(authorities()).stream()
-                        .filter(
-                                each ->
-                                        !isOwn(each)
-                                                || inUse.stream()
-                                                        .anyMatch(
-                                                                own ->
-                                                                        CertificateValidity.signs(
-                                                                                each, own))));
+                        .filter(each ->
+                                !isOwn(each)
+                                        || inUse.stream()
+                                                .anyMatch(own ->
+                                                        CertificateValidity.signs(each, own))));
         deleteNext();
     }
 

@@ -33,10 +33,8 @@ final class NativeTraffic implements Traffic {
         this.plan = plan;
         this.nodes =
                 plan.nodes().stream()
-                        .map(
-                                node ->
-                                        new KvClientConfig(
-                                                List.of(node.toString()), plan.timeout(), false))
+                        .map(node ->
+                                new KvClientConfig(List.of(node.toString()), plan.timeout(), false))
                         .map(KvClient::create)
                         .toList();
         this.watch = nodes.get(0).watch(DEFAULT_COLUMN_FAMILY, Bytes.utf8(plan.prefix())).join();
@@ -76,11 +74,10 @@ final class NativeTraffic implements Traffic {
     private static CompletableFuture<?> replace(KvTransaction transaction, Bytes key, Bytes value) {
         return transaction
                 .get(DEFAULT_COLUMN_FAMILY, key)
-                .thenCompose(
-                        former -> {
-                            transaction.put(DEFAULT_COLUMN_FAMILY, key, value);
-                            return transaction.commit();
-                        });
+                .thenCompose(former -> {
+                    transaction.put(DEFAULT_COLUMN_FAMILY, key, value);
+                    return transaction.commit();
+                });
     }
 
     @Override

@@ -85,16 +85,13 @@ public final class TrainingLoad {
 
     private void phase(int clients, int stepsMin, long endNanos) {
         List<CompletableFuture<?>> running = new ArrayList<>();
-        protocols.forEach(
-                (name, traffic) -> {
-                    for (int i = 0; i < clients && (stepsMin > 0 || isBefore(endNanos)); i++) {
-                        int client = i;
-                        Runnable steps = () -> drive(name, traffic, client, stepsMin, endNanos);
-                        running.add(
-                                CompletableFuture.runAsync(
-                                        steps, BackgroundTasks.named("training")));
-                    }
-                });
+        protocols.forEach((name, traffic) -> {
+            for (int i = 0; i < clients && (stepsMin > 0 || isBefore(endNanos)); i++) {
+                int client = i;
+                Runnable steps = () -> drive(name, traffic, client, stepsMin, endNanos);
+                running.add(CompletableFuture.runAsync(steps, BackgroundTasks.named("training")));
+            }
+        });
         running.forEach(CompletableFuture::join);
     }
 

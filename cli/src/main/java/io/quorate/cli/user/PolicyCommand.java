@@ -24,13 +24,12 @@ abstract class PolicyCommand extends UsersCommand {
                     "the policy root stands for the role admin, and has all rights");
         }
         UserTable table =
-                change(
-                        editor ->
-                                editor.put(
-                                        Policy.newBuilder()
-                                                .setName(name)
-                                                .addAllGrants(grants.apply(editor.policy(name)))
-                                                .build()));
+                change(editor ->
+                        editor.put(
+                                Policy.newBuilder()
+                                        .setName(name)
+                                        .addAllGrants(grants.apply(editor.policy(name)))
+                                        .build()));
         Policy policy = new UserEditor(table).policy(name).orElseThrow();
         report(UserText.json(policy), UserText.text(policy));
         return ExitCode.DONE;

@@ -57,9 +57,8 @@ public final class PolicyCommandGroup extends UsersGroup {
         @Override
         public Integer call() {
             grants.requireSome();
-            return changePolicy(
-                    policy ->
-                            grants.removedFrom(policy.orElseThrow(this::missing).getGrantsList()));
+            return changePolicy(policy ->
+                    grants.removedFrom(policy.orElseThrow(this::missing).getGrantsList()));
         }
     }
 
@@ -71,12 +70,11 @@ public final class PolicyCommandGroup extends UsersGroup {
     static final class Removing extends PolicyCommand {
         @Override
         public Integer call() {
-            change(
-                    editor -> {
-                        if (!editor.removePolicy(name)) {
-                            throw missing();
-                        }
-                    });
+            change(editor -> {
+                if (!editor.removePolicy(name)) {
+                    throw missing();
+                }
+            });
             report(new Json().put("removed", name), "removed policy " + name);
             return ExitCode.DONE;
         }

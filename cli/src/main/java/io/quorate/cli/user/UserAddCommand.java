@@ -101,15 +101,14 @@ final class UserAddCommand extends UserCommand {
                     "the user default stands for callers without a login; take another name, or see 'quorate user require-login'");
         }
         return user(
-                change(
-                        editor -> {
-                            if (editor.user(name).isPresent()) {
-                                throw new UsageException(
-                                        "user "
-                                                + name
-                                                + " exists; see 'quorate user change' and 'quorate user grant'");
-                            }
-                            editor.put(user.build());
-                        }));
+                change(editor -> {
+                    if (editor.user(name).isPresent()) {
+                        throw new UsageException(
+                                "user "
+                                        + name
+                                        + " exists; see 'quorate user change' and 'quorate user grant'");
+                    }
+                    editor.put(user.build());
+                }));
     }
 }

@@ -75,10 +75,8 @@ final class UserChangeCommand extends UserCommand {
         if (password.isPresent() || removesPasswords) {
             user.setAnyPassword(false).getSecretsBuilder().clearPasswords();
         }
-        password.ifPresent(
-                text ->
-                        user.getSecretsBuilder()
-                                .addPasswords(Passwords.stored(user.getSecrets(), text)));
+        password.ifPresent(text ->
+                user.getSecretsBuilder().addPasswords(Passwords.stored(user.getSecrets(), text)));
         if (removesTokens) {
             user.getSecretsBuilder().clearTokens();
         }

@@ -22,13 +22,11 @@ abstract class UserCommand extends UsersCommand {
     }
 
     final UserTable changed(BiConsumer<UserEditor, StoredUser.Builder> edit) {
-        return change(
-                editor -> {
-                    StoredUser.Builder user =
-                            editor.user(name).orElseThrow(this::missing).toBuilder();
-                    edit.accept(editor, user);
-                    editor.put(user.build());
-                });
+        return change(editor -> {
+            StoredUser.Builder user = editor.user(name).orElseThrow(this::missing).toBuilder();
+            edit.accept(editor, user);
+            editor.put(user.build());
+        });
     }
 
     final StoredUser user(UserTable table) {

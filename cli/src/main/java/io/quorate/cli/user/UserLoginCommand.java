@@ -56,10 +56,9 @@ final class UserLoginCommand extends UserCommand {
         char[] typed =
                 Optional.ofNullable(System.console())
                         .map(terminal -> terminal.readPassword("password of %s: ", name))
-                        .orElseThrow(
-                                () ->
-                                        new UsageException(
-                                                "no password was typed; name a file with --password-file"));
+                        .orElseThrow(() ->
+                                new UsageException(
+                                        "no password was typed; name a file with --password-file"));
         return new String(typed);
     }
 }

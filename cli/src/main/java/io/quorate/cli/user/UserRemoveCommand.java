@@ -14,16 +14,15 @@ final class UserRemoveCommand extends UserCommand {
 
     @Override
     public Integer call() {
-        change(
-                editor -> {
-                    if (!editor.removeUser(name)) {
-                        throw missing();
-                    }
-                    // Otherwise callers without a login would be administrators again.
-                    if (name.equals(AccessControl.DEFAULT_USER)) {
-                        editor.setLoginRequired(true);
-                    }
-                });
+        change(editor -> {
+            if (!editor.removeUser(name)) {
+                throw missing();
+            }
+            // Otherwise callers without a login would be administrators again.
+            if (name.equals(AccessControl.DEFAULT_USER)) {
+                editor.setLoginRequired(true);
+            }
+        });
         report(new Json().put("removed", name), "removed user " + name);
         return ExitCode.DONE;
     }

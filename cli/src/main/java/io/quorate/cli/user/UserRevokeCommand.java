@@ -55,18 +55,15 @@ final class UserRevokeCommand extends UserCommand {
                                     && user.getPoliciesList().contains(Rights.ROOT_POLICY));
         }
         List<String> kept = new ArrayList<>(user.getPoliciesList());
-        policies.forEach(
-                policy ->
-                        require(kept.remove(policy), "does not have the policy " + quote(policy)));
+        policies.forEach(policy ->
+                require(kept.remove(policy), "does not have the policy " + quote(policy)));
         user.clearPolicies().addAllPolicies(kept);
         user.setMayDestroy(user.getMayDestroy() && !mayDestroy);
         requireNotByRole(Rights.of(user.build(), List.of()));
         for (String policy : kept) {
             editor.policy(policy)
-                    .ifPresent(
-                            found ->
-                                    grants.requireNoneIn(
-                                            found.getGrantsList(), "policy " + policy));
+                    .ifPresent(found ->
+                            grants.requireNoneIn(found.getGrantsList(), "policy " + policy));
         }
         List<Grant> rest = grants.removedFrom(user.getGrantsList());
         user.clearGrants().addAllGrants(rest);
@@ -76,12 +73,8 @@ final class UserRevokeCommand extends UserCommand {
         boolean keeps =
                 (mayDestroy && rights.mayDestroy())
                         || grants.named().stream()
-                                .anyMatch(
-                                        grant ->
-                                                rights.has(
-                                                        grant.getRead()
-                                                                ? KvRole.READ
-                                                                : KvRole.WRITE));
+                                .anyMatch(grant ->
+                                        rights.has(grant.getRead() ? KvRole.READ : KvRole.WRITE));
         require(
                 !keeps,
                 "would keep that right through the role "

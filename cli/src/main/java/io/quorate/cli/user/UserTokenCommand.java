@@ -55,11 +55,10 @@ final class UserTokenCommand extends UserCommand {
         long now = System.currentTimeMillis();
         List<Secrets.Token> kept =
                 secrets.getTokensList().stream()
-                        .filter(
-                                old ->
-                                        !replaces
-                                                && (old.getUntilMillis() == 0
-                                                        || old.getUntilMillis() > now))
+                        .filter(old ->
+                                !replaces
+                                        && (old.getUntilMillis() == 0
+                                                || old.getUntilMillis() > now))
                         .toList();
         secrets.clearTokens().addAllTokens(kept).addTokens(token);
     }

@@ -37,12 +37,11 @@ abstract class UsersCommand extends BaseCommand {
     /** Changes the stored users, and returns them. The edit may run more than once. */
     final UserTable change(Consumer<UserEditor> edit) {
         try (KvAdmin admin = connect()) {
-            return admin.changeUsers(
-                    table -> {
-                        UserEditor editor = new UserEditor(table);
-                        edit.accept(editor);
-                        return checked(editor);
-                    });
+            return admin.changeUsers(table -> {
+                UserEditor editor = new UserEditor(table);
+                edit.accept(editor);
+                return checked(editor);
+            });
         }
     }
 

@@ -255,15 +255,14 @@ class BackupCommandsTest {
             data.add(node.dataDirectory());
         }
         long first = backup.info().size();
-        assertThatThrownBy(
-                        () ->
-                                Restoration.runAll(
-                                        nodes,
-                                        done -> {
-                                            if (done > first) {
-                                                throw new IllegalStateException("cut short");
-                                            }
-                                        }))
+        assertThatThrownBy(() ->
+                        Restoration.runAll(
+                                nodes,
+                                done -> {
+                                    if (done > first) {
+                                        throw new IllegalStateException("cut short");
+                                    }
+                                }))
                 .hasMessage("cut short");
         assertThat(data).extracting(Restoration::isUnfinished).containsExactly(false, true, true);
         String[] restore = {"cluster", "restore", small.toString(), "--config", config.toString()};

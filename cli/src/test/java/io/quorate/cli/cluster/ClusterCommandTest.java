@@ -249,18 +249,17 @@ class ClusterCommandTest {
                 writeUntil(isOver, client);
             }
             TestNodes.await(() -> cluster.node(1).engineStatus().orElseThrow().applied() > 500);
-            TestNodes.await(
-                    () -> {
-                        long ahead = cluster.node(1).engineStatus().orElseThrow().applied() + 300;
-                        StatusReply reply =
-                                client.status(
-                                                StatusRequest.newBuilder()
-                                                        .setDigest(true)
-                                                        .setDigestPosition(ahead)
-                                                        .build())
-                                        .join();
-                        return reply.getDigestOfSnapshot() && reply.getDigestPosition() == ahead;
-                    });
+            TestNodes.await(() -> {
+                long ahead = cluster.node(1).engineStatus().orElseThrow().applied() + 300;
+                StatusReply reply =
+                        client.status(
+                                        StatusRequest.newBuilder()
+                                                .setDigest(true)
+                                                .setDigestPosition(ahead)
+                                                .build())
+                                .join();
+                return reply.getDigestOfSnapshot() && reply.getDigestPosition() == ahead;
+            });
             assertThat(cluster.cluster("digest").out()).contains("all nodes have the same state");
             isOver.set(true);
         }

@@ -101,15 +101,14 @@ final class FolderCluster implements AutoCloseable {
     /** Waits until a node in this process leads, and returns it. */
     int leader() {
         int[] leader = {0};
-        TestNodes.await(
-                () -> {
-                    for (Map.Entry<Integer, Node> node : running.entrySet()) {
-                        if (node.getValue().engineStatus().orElseThrow().leading()) {
-                            leader[0] = node.getKey();
-                        }
-                    }
-                    return leader[0] > 0;
-                });
+        TestNodes.await(() -> {
+            for (Map.Entry<Integer, Node> node : running.entrySet()) {
+                if (node.getValue().engineStatus().orElseThrow().leading()) {
+                    leader[0] = node.getKey();
+                }
+            }
+            return leader[0] > 0;
+        });
         return leader[0];
     }
 
@@ -162,11 +161,8 @@ final class FolderCluster implements AutoCloseable {
         return ((List<?>) ok("cluster", "members", "--json").json().get("members"))
                 .stream()
                         .map(member -> (Map<?, ?>) member)
-                        .map(
-                                member ->
-                                        ((Number) member.get("node")).intValue()
-                                                + " "
-                                                + member.get("role"))
+                        .map(member ->
+                                ((Number) member.get("node")).intValue() + " " + member.get("role"))
                         .toList();
     }
 

@@ -150,10 +150,9 @@ class LongOperationsTest {
         caller.interrupt();
         caller.join();
 
-        TestNodes.await(
-                () ->
-                        replica.admin().progress().stream()
-                                .noneMatch(each -> each.kind() == OperationProgress.Kind.BACKUP));
+        TestNodes.await(() ->
+                replica.admin().progress().stream()
+                        .noneMatch(each -> each.kind() == OperationProgress.Kind.BACKUP));
     }
 
     @Test

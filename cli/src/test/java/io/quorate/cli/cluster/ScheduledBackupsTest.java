@@ -89,13 +89,11 @@ class ScheduledBackupsTest {
     }
 
     private void awaitSnapshot(String cluster, long position) {
-        TestNodes.await(
-                () ->
-                        snapshots().stream()
-                                .anyMatch(
-                                        index ->
-                                                index.origin().cluster().name().equals(cluster)
-                                                        && index.name().position() >= position));
+        TestNodes.await(() ->
+                snapshots().stream()
+                        .anyMatch(index ->
+                                index.origin().cluster().name().equals(cluster)
+                                        && index.name().position() >= position));
     }
 
     private Path standalone(String name) throws IOException {

@@ -37,12 +37,11 @@ class StatusCommandTest {
         assertThat(json.lines()).hasSize(1);
         assertThat((List<?>) json.json().get("nodes"))
                 .singleElement()
-                .satisfies(
-                        node -> {
-                            Map<?, ?> fields = (Map<?, ?>) node;
-                            assertThat(fields.get("mode")).isEqualTo("standalone");
-                            assertThat((String) fields.get("digest")).hasSize(64);
-                        });
+                .satisfies(node -> {
+                    Map<?, ?> fields = (Map<?, ?>) node;
+                    assertThat(fields.get("mode")).isEqualTo("standalone");
+                    assertThat((String) fields.get("digest")).hasSize(64);
+                });
     }
 
     @Test
@@ -95,17 +94,13 @@ class StatusCommandTest {
                     .hasSize(6);
             Cli json = Cli.run("status", "--endpoints", one, "--json");
             assertThat((List<?>) json.json().get("nodes"))
-                    .allSatisfy(
-                            node -> {
-                                List<?> links = (List<?>) ((Map<?, ?>) node).get("links");
-                                assertThat(links).hasSize(2);
-                                assertThat(links)
-                                        .allMatch(
-                                                link ->
-                                                        Boolean.TRUE.equals(
-                                                                ((Map<?, ?>) link)
-                                                                        .get("connected")));
-                            });
+                    .allSatisfy(node -> {
+                        List<?> links = (List<?>) ((Map<?, ?>) node).get("links");
+                        assertThat(links).hasSize(2);
+                        assertThat(links)
+                                .allMatch(link ->
+                                        Boolean.TRUE.equals(((Map<?, ?>) link).get("connected")));
+                    });
         }
     }
 

@@ -91,10 +91,9 @@ class StatusTextTest {
                 .contains(
                         "start node 3 again; if it has lost its data: quorate cluster replace 3 --x");
         assertThat(StatusText.advice(replies(replica(1)), any -> true, any -> false, ""))
-                .hasValueSatisfying(
-                        text ->
-                                assertThat(text)
-                                        .startsWith("start the nodes that are down")
-                                        .contains("cluster recover --help (on one machine)"));
+                .hasValueSatisfying(text ->
+                        assertThat(text)
+                                .startsWith("start the nodes that are down")
+                                .contains("cluster recover --help (on one machine)"));
     }
 }

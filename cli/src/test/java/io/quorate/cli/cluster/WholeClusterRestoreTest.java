@@ -80,30 +80,27 @@ class WholeClusterRestoreTest {
     /** Waits until all archives of a cluster reach the present. */
     private static void awaitBackups(Path parent, String cluster) {
         long now = System.currentTimeMillis();
-        TestNodes.await(
-                () -> {
-                    try (FolderStore store = new FolderStore(parent.resolve("store"))) {
-                        List<ArchiveId> all =
-                                ArchiveId.allIn(store).stream()
-                                        .filter(id -> id.cluster().equals(cluster))
-                                        .toList();
-                        for (ArchiveId id : all) {
-                            Archive archive = new Archive(store, id);
-                            Coverage coverage = Coverage.of(archive, SnapshotSurvey.of(archive));
-                            if (Heartbeat.lastOf(archive)
-                                    .filter(
-                                            last ->
-                                                    last.timeMillis() > now
-                                                            && coverage.has(last.position()))
-                                    .isEmpty()) {
-                                return false;
-                            }
-                        }
-                        return all.size() == 4;
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
+        TestNodes.await(() -> {
+            try (FolderStore store = new FolderStore(parent.resolve("store"))) {
+                List<ArchiveId> all =
+                        ArchiveId.allIn(store).stream()
+                                .filter(id -> id.cluster().equals(cluster))
+                                .toList();
+                for (ArchiveId id : all) {
+                    Archive archive = new Archive(store, id);
+                    Coverage coverage = Coverage.of(archive, SnapshotSurvey.of(archive));
+                    if (Heartbeat.lastOf(archive)
+                            .filter(last ->
+                                    last.timeMillis() > now && coverage.has(last.position()))
+                            .isEmpty()) {
+                        return false;
                     }
-                });
+                }
+                return all.size() == 4;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     @BeforeEach
@@ -143,13 +140,12 @@ class WholeClusterRestoreTest {
     }
 
     private static String keysOf(FolderCluster cluster, String namespace) {
-        TestNodes.await(
-                () ->
-                        "ready"
-                                .equals(
-                                        ok(cluster, "namespace describe --json " + namespace)
-                                                .json()
-                                                .get("state")));
+        TestNodes.await(() ->
+                "ready"
+                        .equals(
+                                ok(cluster, "namespace describe --json " + namespace)
+                                        .json()
+                                        .get("state")));
         return ok(cluster, "kv export --namespace " + namespace).out();
     }
 

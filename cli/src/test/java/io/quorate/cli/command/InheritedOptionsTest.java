@@ -47,10 +47,8 @@ class InheritedOptionsTest {
             for (CommandLine command : group.subcommands().values()) {
                 assertThat(group.options())
                         .as(command.getCommandSpec().qualifiedName())
-                        .allMatch(
-                                option ->
-                                        command.getCommandSpec().findOption(option.longestName())
-                                                != null);
+                        .allMatch(option ->
+                                command.getCommandSpec().findOption(option.longestName()) != null);
             }
         }
     }

@@ -69,10 +69,8 @@ class TargetClusterTest {
 
     @Test
     void anUnreadableDefaultClusterIsNotSkipped() throws IOException {
-        assertThatThrownBy(
-                        () ->
-                                TargetCluster.find(
-                                        List.of(), null, "thrift", Map.of(), defaultFolder()))
+        assertThatThrownBy(() ->
+                        TargetCluster.find(List.of(), null, "thrift", Map.of(), defaultFolder()))
                 .isInstanceOf(UsageException.class)
                 .hasMessageContaining("no address for clients over thrift");
         Files.writeString(here.resolve("quorate.toml"), "[cluster");

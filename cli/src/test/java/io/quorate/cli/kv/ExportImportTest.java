@@ -102,13 +102,12 @@ class ExportImportTest extends StandaloneNode {
         try (KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
             IntStream.range(0, 300)
                     .mapToObj(i -> Bytes.utf8(i + padding))
-                    .map(
-                            key ->
-                                    client.put(
-                                            KvStore.DEFAULT_COLUMN_FAMILY,
-                                            key,
-                                            Bytes.EMPTY,
-                                            Duration.ofDays(1)))
+                    .map(key ->
+                            client.put(
+                                    KvStore.DEFAULT_COLUMN_FAMILY,
+                                    key,
+                                    Bytes.EMPTY,
+                                    Duration.ofDays(1)))
                     .toList()
                     .forEach(CompletableFuture::join);
         }

@@ -71,48 +71,37 @@ class GroupOptionsTest extends StandaloneNode {
     @Test
     void theColumnFamilyIsUsedOrReported() throws IOException {
         commands()
-                .forEach(
-                        (name, command) -> {
-                            String err = run(command, "--cf", "").err();
-                            assertThat(err.contains("column famil"))
-                                    .as(name + ": " + err)
-                                    .isNotEqualTo(
-                                            err.contains(
-                                                    "warning: --cf has no effect on '"
-                                                            + name
-                                                            + "'"));
-                        });
+                .forEach((name, command) -> {
+                    String err = run(command, "--cf", "").err();
+                    assertThat(err.contains("column famil"))
+                            .as(name + ": " + err)
+                            .isNotEqualTo(
+                                    err.contains("warning: --cf has no effect on '" + name + "'"));
+                });
     }
 
     @Test
     void hexadecimalDigitsAreUsedOrReported() throws IOException {
         commands()
-                .forEach(
-                        (name, command) -> {
-                            String err = run(command, "--hex").err();
-                            assertThat(
-                                            err.contains(
-                                                    "does not consist of pairs of hexadecimal digits"))
-                                    .as(name + ": " + err)
-                                    .isNotEqualTo(
-                                            err.contains(
-                                                    "warning: --hex has no effect on '"
-                                                            + name
-                                                            + "'"));
-                        });
+                .forEach((name, command) -> {
+                    String err = run(command, "--hex").err();
+                    assertThat(err.contains("does not consist of pairs of hexadecimal digits"))
+                            .as(name + ": " + err)
+                            .isNotEqualTo(
+                                    err.contains("warning: --hex has no effect on '" + name + "'"));
+                });
     }
 
     @Test
     void everyCommandPrintsJson() throws IOException {
         kv("put", "key", "value");
         commands()
-                .forEach(
-                        (name, command) -> {
-                            kv("put", "key", "value");
-                            Cli json = run(command, "-o", "json");
-                            assertThat(json.out()).as(name).startsWith("{");
-                            assertThat(json.err()).as(name).doesNotContain("warning");
-                        });
+                .forEach((name, command) -> {
+                    kv("put", "key", "value");
+                    Cli json = run(command, "-o", "json");
+                    assertThat(json.out()).as(name).startsWith("{");
+                    assertThat(json.err()).as(name).doesNotContain("warning");
+                });
     }
 
     @Test

@@ -63,13 +63,8 @@ class LostFolderTest {
     }
 
     private void awaitProblem(String text) {
-        TestNodes.await(
-                () ->
-                        namespaces
-                                .part(3, ReplicaReports.class)
-                                .ownLog()
-                                .getProblem()
-                                .contains(text));
+        TestNodes.await(() ->
+                namespaces.part(3, ReplicaReports.class).ownLog().getProblem().contains(text));
     }
 
     @Test
@@ -90,18 +85,16 @@ class LostFolderTest {
         DurableFiles.deleteTree(folder().resolve("log"));
         nodes.start(3);
         awaitProblem("is missing");
-        TestNodes.await(
-                () ->
-                        Stream.of(1, 2)
-                                .allMatch(
-                                        node ->
-                                                namespaces
-                                                        .part(node, Overviews.class)
-                                                        .known()
-                                                        .getNodes(2)
-                                                        .getRoom()
-                                                        .getLog()
-                                                        .getLost()));
+        TestNodes.await(() ->
+                Stream.of(1, 2)
+                        .allMatch(node ->
+                                namespaces
+                                        .part(node, Overviews.class)
+                                        .known()
+                                        .getNodes(2)
+                                        .getRoom()
+                                        .getLog()
+                                        .getLost()));
         Cli asked = run("cluster replace 3", 3);
         assertThat(asked.err()).contains("only copy", ": solo.", "--yes");
         assertThat(folder().resolve("1")).exists();

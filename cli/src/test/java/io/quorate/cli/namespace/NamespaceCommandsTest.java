@@ -149,10 +149,9 @@ class NamespaceCommandsTest {
         Random random = new Random(1);
         String lines =
                 IntStream.range(100, 300)
-                        .mapToObj(
-                                key ->
-                                        "{\"key\":\"k%d\",\"value\":\"%x\"}\n"
-                                                .formatted(key, new BigInteger(16_000, random)))
+                        .mapToObj(key ->
+                                "{\"key\":\"k%d\",\"value\":\"%x\"}\n"
+                                        .formatted(key, new BigInteger(16_000, random)))
                         .collect(Collectors.joining());
         done("kv import " + Files.writeString(directory.resolve("lines"), lines));
         done("namespace create copy --from default");

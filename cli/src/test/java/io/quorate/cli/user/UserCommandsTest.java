@@ -108,11 +108,10 @@ class UserCommandsTest {
     private void addConfinedRoot() {
         done("user add cache --policy root");
         try (KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))))) {
-            admin.changeUsers(
-                    table ->
-                            table.toBuilder()
-                                    .setUsers(0, table.getUsers(0).toBuilder().setConfined(true))
-                                    .build());
+            admin.changeUsers(table ->
+                    table.toBuilder()
+                            .setUsers(0, table.getUsers(0).toBuilder().setConfined(true))
+                            .build());
         }
     }
 

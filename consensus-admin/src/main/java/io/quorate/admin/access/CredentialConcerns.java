@@ -34,13 +34,12 @@ public final class CredentialConcerns {
         CertificateRenewal renewal = CertificateRenewal.of(certificate);
         return certificate
                 .problem(Instant.now())
-                .map(
-                        problem ->
-                                new Concern(
-                                        "certificate-expiry",
-                                        "on node " + self + ", " + problem,
-                                        renewal.remedy(),
-                                        renewal.command()));
+                .map(problem ->
+                        new Concern(
+                                "certificate-expiry",
+                                "on node " + self + ", " + problem,
+                                renewal.remedy(),
+                                renewal.command()));
     }
 
     /**

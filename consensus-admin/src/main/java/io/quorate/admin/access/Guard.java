@@ -65,10 +65,8 @@ public final class Guard {
         Users.Finding finding = users.get().get().find(caller, clock.get());
         User user =
                 finding.user()
-                        .orElseThrow(
-                                () ->
-                                        new CallFailure(
-                                                ErrorCode.UNAUTHENTICATED, finding.problem()));
+                        .orElseThrow(() ->
+                                new CallFailure(ErrorCode.UNAUTHENTICATED, finding.problem()));
         if (!user.role().includes(needed)) {
             throw new CallFailure(
                     ErrorCode.PERMISSION_DENIED,

@@ -35,16 +35,15 @@ public final class TopJson {
 
     private static List<Json> loads(TopReply top, List<TopLoad> loads) {
         return loads.stream()
-                .map(
-                        load ->
-                                subject(load.getSubject())
-                                        .put("requests", load.getRequests())
-                                        .put("perSecond", perSecond(top, load))
-                                        .put("errors", load.getErrors())
-                                        .put(
-                                                "meanMicros",
-                                                load.getMicros() / Math.max(1, load.getRequests()))
-                                        .put("bytes", load.getBytes()))
+                .map(load ->
+                        subject(load.getSubject())
+                                .put("requests", load.getRequests())
+                                .put("perSecond", perSecond(top, load))
+                                .put("errors", load.getErrors())
+                                .put(
+                                        "meanMicros",
+                                        load.getMicros() / Math.max(1, load.getRequests()))
+                                .put("bytes", load.getBytes()))
                 .toList();
     }
 

@@ -90,9 +90,8 @@ final class Advice {
                                         commands.start()::apply,
                                         LinkedHashMap::new,
                                         Collectors.toList()));
-        byCommand.forEach(
-                (command, nodes) ->
-                        advice.put(startsOf(nodes, command.isPresent()), command.orElse("")));
+        byCommand.forEach((command, nodes) ->
+                advice.put(startsOf(nodes, command.isPresent()), command.orElse("")));
     }
 
     private static String startsOf(List<Integer> nodes, boolean hasCommand) {

@@ -66,11 +66,8 @@ public final class ApplicationPages implements AutoCloseable {
         this.guard = guard;
         this.http = new HttpFrontEnd(address, tls, this::answer);
         String scheme = tls.isPresent() ? "https://" : "http://";
-        statuses.setPages(
-                group ->
-                        statuses.of(group)
-                                .map(status -> scheme + location(group, status))
-                                .orElse(""));
+        statuses.setPages(group ->
+                statuses.of(group).map(status -> scheme + location(group, status)).orElse(""));
     }
 
     /** The address at which it listens, {@code host:port}. */
@@ -114,12 +111,11 @@ public final class ApplicationPages implements AutoCloseable {
     private Reply index(Request request) {
         return guard.refusal(request.caller(), Role.MONITOR, request.path())
                 .map(Reply::refusal)
-                .orElseGet(
-                        () ->
-                                new Reply(
-                                        200,
-                                        "text/html; charset=utf-8",
-                                        Bytes.utf8(INDEX.formatted(links()))));
+                .orElseGet(() ->
+                        new Reply(
+                                200,
+                                "text/html; charset=utf-8",
+                                Bytes.utf8(INDEX.formatted(links()))));
     }
 
     private String links() {

@@ -41,12 +41,11 @@ final class ClusterPages {
         Map<Integer, String> problems = new HashMap<>();
         Map<Integer, String> pages = new HashMap<>();
         watch.poll()
-                .forEach(
-                        (id, node) -> {
-                            pages.put(id, node.page());
-                            node.reply().ifPresent(replies::add);
-                            node.problem().ifPresent(problem -> problems.put(id, problem));
-                        });
+                .forEach((id, node) -> {
+                    pages.put(id, node.page());
+                    node.reply().ifPresent(replies::add);
+                    node.problem().ifPresent(problem -> problems.put(id, problem));
+                });
         ClusterVerdict verdict =
                 losses.withFirstLossTimes(ClusterVerdict.of(replies, Instant.now()));
         OperatorCommands commands = self.commands(replies, isOperator);
@@ -84,13 +83,12 @@ final class ClusterPages {
                     replies.stream().filter(one -> one.getNode() == member.getNode()).findFirst();
             nodes.add(
                     reply.map(status -> StatusJson.of(address, status))
-                            .orElseGet(
-                                    () ->
-                                            silent(
-                                                            member.getNode(),
-                                                            address,
-                                                            problems.get(member.getNode()))
-                                                    .put("page", pages.get(member.getNode()))));
+                            .orElseGet(() ->
+                                    silent(
+                                                    member.getNode(),
+                                                    address,
+                                                    problems.get(member.getNode()))
+                                            .put("page", pages.get(member.getNode()))));
         }
         return nodes;
     }
@@ -120,14 +118,11 @@ final class ClusterPages {
         long last = watch.last();
         List<Json> seconds = new ArrayList<>();
         List<Json> events = new ArrayList<>();
-        seen.forEach(
-                (id, node) -> {
-                    seconds.add(
-                            PastJson.addSeconds(
-                                    new Json().put("node", id), node.secondsAfter(number)));
-                    node.eventsAfter(number)
-                            .forEach(event -> events.add(PastJson.event(event).put("node", id)));
-                });
+        seen.forEach((id, node) -> {
+            seconds.add(PastJson.addSeconds(new Json().put("node", id), node.secondsAfter(number)));
+            node.eventsAfter(number)
+                    .forEach(event -> events.add(PastJson.event(event).put("node", id)));
+        });
         return new Json().put("last", last).put("nodes", seconds).put("events", events);
     }
 }

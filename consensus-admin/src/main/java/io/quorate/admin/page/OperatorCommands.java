@@ -44,17 +44,16 @@ public record OperatorCommands(
      */
     public static String access(String endpoints, Optional<TlsFiles> tls, boolean isOperator) {
         StringBuilder options = new StringBuilder(" --endpoints ").append(ShellWord.of(endpoints));
-        tls.ifPresent(
-                files -> {
-                    if (isOperator && files.trust().isPresent()) {
-                        // A node that has trusted CAs requests a certificate from its clients.
-                        add(options, " --tls-trust ", files.trust());
-                        add(options, " --tls-certificate ", files.certificate());
-                        add(options, " --tls-key ", files.key());
-                    } else {
-                        options.append(" --tls");
-                    }
-                });
+        tls.ifPresent(files -> {
+            if (isOperator && files.trust().isPresent()) {
+                // A node that has trusted CAs requests a certificate from its clients.
+                add(options, " --tls-trust ", files.trust());
+                add(options, " --tls-certificate ", files.certificate());
+                add(options, " --tls-key ", files.key());
+            } else {
+                options.append(" --tls");
+            }
+        });
         return options.toString();
     }
 
@@ -88,12 +87,11 @@ public record OperatorCommands(
                     .map(NodeVerdict::node)
                     .filter(node -> node != verdict.leader())
                     .findFirst()
-                    .ifPresent(
-                            node ->
-                                    all.add(
-                                            line(
-                                                    "Let node " + node + " lead:",
-                                                    of("cluster transfer-leader " + node))));
+                    .ifPresent(node ->
+                            all.add(
+                                    line(
+                                            "Let node " + node + " lead:",
+                                            of("cluster transfer-leader " + node))));
             all.add(line("Save all data:", of("cluster backup quorate.backup")));
             all.add(line("See who votes, and at which addresses:", of("cluster members")));
         }

@@ -118,10 +118,8 @@ public final class Pages {
     private Reply clusterPast(Request request) {
         return request.number("after")
                 .map(after -> Reply.json(cluster.past(after)))
-                .orElseGet(
-                        () ->
-                                Reply.text(
-                                        400, "after must be a number that this page has returned"));
+                .orElseGet(() ->
+                        Reply.text(400, "after must be a number that this page has returned"));
     }
 
     private Reply history(Request request) {
@@ -134,12 +132,8 @@ public final class Pages {
     private Reply events(Request request) {
         return request.number("after")
                 .map(view.history()::eventsAfter)
-                .map(
-                        events ->
-                                new Json()
-                                        .put(
-                                                "events",
-                                                events.stream().map(PastJson::event).toList()))
+                .map(events ->
+                        new Json().put("events", events.stream().map(PastJson::event).toList()))
                 .map(Reply::json)
                 .orElseGet(() -> Reply.text(400, "after must be the number of an event"));
     }

@@ -42,12 +42,8 @@ final class Probes {
             problem =
                     TimedJoin.orElse(
                             view.writeProblem()
-                                    .thenApply(
-                                            found ->
-                                                    found.map(
-                                                            obstacle ->
-                                                                    "takes no writes: "
-                                                                            + obstacle)),
+                                    .thenApply(found ->
+                                            found.map(obstacle -> "takes no writes: " + obstacle)),
                             Duration.ofSeconds(READY_SECONDS_MAX),
                             Optional.of("has not finished its first check of writes"));
         }

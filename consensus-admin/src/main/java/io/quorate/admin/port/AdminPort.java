@@ -65,22 +65,20 @@ final class AdminPort implements AdminPortProvider.Port {
         ThreadSet threads = new ThreadSet();
         ExecutorService calls =
                 Executors.newFixedThreadPool(CALL_THREADS, threads.factory("admin-calls"));
-        parts.add(
-                () -> {
-                    calls.shutdown();
-                    threads.awaitExit(PortServer.CLOSE_TIMEOUT);
-                });
+        parts.add(() -> {
+            calls.shutdown();
+            threads.awaitExit(PortServer.CLOSE_TIMEOUT);
+        });
         return calls;
     }
 
     private ApplicationService service() {
-        return service.orElseThrow(
-                () ->
-                        new CallFailure(
-                                ErrorCode.UNAVAILABLE,
-                                "node "
-                                        + plan.self()
-                                        + " is starting: it reads its data, or fetches it from a peer"));
+        return service.orElseThrow(() ->
+                new CallFailure(
+                        ErrorCode.UNAVAILABLE,
+                        "node "
+                                + plan.self()
+                                + " is starting: it reads its data, or fetches it from a peer"));
     }
 
     @Override

@@ -127,11 +127,8 @@ final class ClientPort implements AdminPortProvider.Port {
                 group -> {
                     int number = group.orElseGet(() -> onlyGroup(node));
                     Optional<Replica> open = node.replica(number);
-                    return open.orElseThrow(
-                            () ->
-                                    unavailable(
-                                            "has no open group "
-                                                    + Integer.toUnsignedString(number)));
+                    return open.orElseThrow(() ->
+                            unavailable("has no open group " + Integer.toUnsignedString(number)));
                 };
     }
 
@@ -155,12 +152,11 @@ final class ClientPort implements AdminPortProvider.Port {
     public void onOpened(Replica replica) {
         Group.of(replica).addConcerns(() -> credentials.concerns(TlsStatus.NONE));
         CallerService.of(replica, Decoding.IN_PLACE, random::nextLong)
-                .advertise(
-                        () ->
-                                AdvertisedAddress.of(
-                                        settings.advertised(),
-                                        settings.port().plan().self(),
-                                        replica.engine().status().membership().members()));
+                .advertise(() ->
+                        AdvertisedAddress.of(
+                                settings.advertised(),
+                                settings.port().plan().self(),
+                                replica.engine().status().membership().members()));
     }
 
     @Override

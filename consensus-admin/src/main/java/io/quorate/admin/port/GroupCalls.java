@@ -132,9 +132,8 @@ final class GroupCalls {
                         .setNode(members.self().value())
                         .setLeader(members.leader().map(NodeId::value).orElse(0));
         members.addresses()
-                .forEach(
-                        (node, at) ->
-                                reply.addMembersBuilder().setNode(node.value()).setAddress(at));
+                .forEach((node, at) ->
+                        reply.addMembersBuilder().setNode(node.value()).setAddress(at));
         return reply.build();
     }
 
@@ -149,12 +148,11 @@ final class GroupCalls {
                         request.getOrdered());
         return service(request.hasGroup(), request.getGroup(), request.getCluster(), user)
                 .submit(user, command)
-                .thenApply(
-                        done ->
-                                SubmitReply.newBuilder()
-                                        .setPosition(done.position().toString())
-                                        .setResult(resultOf(done.value()))
-                                        .build());
+                .thenApply(done ->
+                        SubmitReply.newBuilder()
+                                .setPosition(done.position().toString())
+                                .setResult(resultOf(done.value()))
+                                .build());
     }
 
     private CompletionStage<OpenSessionReply> open(String user, OpenSessionRequest request) {
@@ -179,12 +177,11 @@ final class GroupCalls {
                         ? service.queryAt(
                                 name, argument, checked(() -> Position.parse(request.getAtLeast())))
                         : service.query(name, argument, checked(() -> modeOf(request)));
-        return read.thenApply(
-                done ->
-                        QueryReply.newBuilder()
-                                .setPosition(done.position().toString())
-                                .setResult(resultOf(done.value()))
-                                .build());
+        return read.thenApply(done ->
+                QueryReply.newBuilder()
+                        .setPosition(done.position().toString())
+                        .setResult(resultOf(done.value()))
+                        .build());
     }
 
     private static ReadMode modeOf(QueryRequest request) {

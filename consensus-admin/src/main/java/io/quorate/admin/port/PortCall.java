@@ -60,10 +60,8 @@ record PortCall(Caller caller, Metadata headers) {
      */
     Duration patience() {
         return Optional.ofNullable(Context.current().getDeadline())
-                .map(
-                        deadline ->
-                                Duration.ofNanos(
-                                        deadline.timeRemaining(TimeUnit.NANOSECONDS) / 5 * 4))
+                .map(deadline ->
+                        Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS) / 5 * 4))
                 .orElse(TIME_MAX);
     }
 

@@ -167,19 +167,13 @@ final class PortMethods extends HandlerRegistry {
                         BackupRequest.getDefaultInstance(),
                         BackupPart.getDefaultInstance()),
                 call ->
-                        ServerCalls.asyncServerStreamingCall(
-                                (request, replies) ->
-                                        new GuardedReplies<>(
-                                                        (ServerCallStreamObserver<BackupPart>)
-                                                                replies,
-                                                        () -> refusal(call, backup))
-                                                .start(
-                                                        sink ->
-                                                                service.get()
-                                                                        .backup(
-                                                                                call.recipient(),
-                                                                                request,
-                                                                                sink))));
+                        ServerCalls.asyncServerStreamingCall((request, replies) ->
+                                new GuardedReplies<>(
+                                                (ServerCallStreamObserver<BackupPart>) replies,
+                                                () -> refusal(call, backup))
+                                        .start(sink ->
+                                                service.get()
+                                                        .backup(call.recipient(), request, sink))));
     }
 
     private AdminAnswers answers(PortCall call) {
@@ -194,24 +188,22 @@ final class PortMethods extends HandlerRegistry {
         add(
                 descriptor(name, MethodType.UNARY, requestType, replyType),
                 call ->
-                        ServerCalls.asyncUnaryCall(
-                                (request, replies) ->
-                                        answer(replies, () -> handler.apply(call, request))));
+                        ServerCalls.asyncUnaryCall((request, replies) ->
+                                answer(replies, () -> handler.apply(call, request))));
     }
 
     private static <A> void answer(
             StreamObserver<A> replies, Supplier<CompletionStage<A>> handler) {
         CompletableFuture.completedStage(handler)
                 .thenCompose(Supplier::get)
-                .whenComplete(
-                        (reply, failure) -> {
-                            if (failure == null) {
-                                replies.onNext(reply);
-                                replies.onCompleted();
-                            } else {
-                                replies.onError(PortCall.status(failure));
-                            }
-                        });
+                .whenComplete((reply, failure) -> {
+                    if (failure == null) {
+                        replies.onNext(reply);
+                        replies.onCompleted();
+                    } else {
+                        replies.onError(PortCall.status(failure));
+                    }
+                });
     }
 
     private <Q, A> void add(

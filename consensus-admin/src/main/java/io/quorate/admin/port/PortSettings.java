@@ -140,10 +140,8 @@ record PortSettings(String kind, AdminPortProvider.Plan plan) {
 
     Optional<TlsFiles> tls() {
         return file(TLS_CERTIFICATE)
-                .map(
-                        certificate ->
-                                new TlsFiles(
-                                        Optional.of(certificate), file(TLS_KEY), file(TLS_TRUST)));
+                .map(certificate ->
+                        new TlsFiles(Optional.of(certificate), file(TLS_KEY), file(TLS_TRUST)));
     }
 
     /** Whether callers must have certificates, if there are authorities to trust. */

@@ -138,12 +138,11 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
         try {
             port.calls
                     .call(method, users.apply(port.calls.roleOf(method)), request)
-                    .whenComplete(
-                            (reply, failure) ->
-                                    onEnd.accept(
-                                            failure == null
-                                                    ? counted(new Reply(id, reply), method)
-                                                    : failed(id, CallerFailure.of(failure))));
+                    .whenComplete((reply, failure) ->
+                            onEnd.accept(
+                                    failure == null
+                                            ? counted(new Reply(id, reply), method)
+                                            : failed(id, CallerFailure.of(failure))));
         } catch (RuntimeException e) {
             onEnd.accept(failed(id, CallerFailure.of(e)));
         }

@@ -91,12 +91,11 @@ public final class AdminAnswers {
 
     public CompletionStage<ChangeMembersReply> changeMembers(ChangeMembersRequest request) {
         return leader.changeMembers(change(request))
-                .thenApply(
-                        members ->
-                                ChangeMembersReply.newBuilder()
-                                        .setVersion(members.version())
-                                        .setLeft(!members.contains(group.context().self()))
-                                        .build())
+                .thenApply(members ->
+                        ChangeMembersReply.newBuilder()
+                                .setVersion(members.version())
+                                .setLeft(!members.contains(group.context().self()))
+                                .build())
                 .exceptionallyCompose(AdminAnswers::changeFailed);
     }
 
@@ -140,11 +139,10 @@ public final class AdminAnswers {
         Optional<NodeId> target =
                 Optional.of(request.getTarget()).filter(id -> id != 0).map(AdminAnswers::node);
         return leader.transferLeadership(target)
-                .thenApply(
-                        next ->
-                                TransferLeadershipReply.newBuilder()
-                                        .setLeader(next.map(NodeId::value).orElse(0))
-                                        .build());
+                .thenApply(next ->
+                        TransferLeadershipReply.newBuilder()
+                                .setLeader(next.map(NodeId::value).orElse(0))
+                                .build());
     }
 
     private static NodeId node(int number) {
@@ -180,12 +178,11 @@ public final class AdminAnswers {
 
     public CompletionStage<TakeSnapshotReply> takeSnapshot() {
         return group.snapshot()
-                .thenApply(
-                        position ->
-                                TakeSnapshotReply.newBuilder()
-                                        .setNode(self())
-                                        .setPosition(position)
-                                        .build());
+                .thenApply(position ->
+                        TakeSnapshotReply.newBuilder()
+                                .setNode(self())
+                                .setPosition(position)
+                                .build());
     }
 
     public CompletionStage<FoundReply> found(FoundRequest request) {

@@ -104,26 +104,21 @@ public final class ApplicationService implements AutoCloseable {
         Group group = group(to);
         return new PromptOperations(group)
                 .view()
-                .thenCompose(
-                        view ->
-                                HEALTH.call(
-                                        group,
-                                        view.node(),
-                                        ClusterHealthRequest.getDefaultInstance(),
-                                        timeout));
+                .thenCompose(view ->
+                        HEALTH.call(
+                                group,
+                                view.node(),
+                                ClusterHealthRequest.getDefaultInstance(),
+                                timeout));
     }
 
     /** Makes a member take a snapshot. */
     public CompletionStage<TakeSnapshotReply> takeSnapshot(Recipient to, Duration timeout) {
         Group group = group(to);
         return to.member()
-                .map(
-                        member ->
-                                SNAPSHOT.call(
-                                        group,
-                                        member,
-                                        TakeSnapshotRequest.getDefaultInstance(),
-                                        timeout))
+                .map(member ->
+                        SNAPSHOT.call(
+                                group, member, TakeSnapshotRequest.getDefaultInstance(), timeout))
                 .orElseGet(() -> answers(group).takeSnapshot());
     }
 
@@ -132,10 +127,9 @@ public final class ApplicationService implements AutoCloseable {
             Recipient to, RejectCommandRequest request, Duration timeout) {
         Group group = group(to);
         return REJECT.call(group, to.member().orElse(group.context().self()), request, timeout)
-                .exceptionally(
-                        failure -> {
-                            throw rejectionFailed(FAILURES.of(failure));
-                        });
+                .exceptionally(failure -> {
+                    throw rejectionFailed(FAILURES.of(failure));
+                });
     }
 
     /** Unless the member has refused, it may have got the request, and may still carry it out. */
@@ -157,9 +151,8 @@ public final class ApplicationService implements AutoCloseable {
         Optional<GroupStatus> named =
                 to.group().isPresent() ? statuses.of(to.group().getAsInt()) : Optional.empty();
         return named.or(() -> statuses.openGroups().stream().findFirst().flatMap(statuses::of))
-                .flatMap(
-                        status ->
-                                Group.of(status.replica()).clusterCheck().refusal(expected, false))
+                .flatMap(status ->
+                        Group.of(status.replica()).clusterCheck().refusal(expected, false))
                 .map(CallFailure::otherCluster);
     }
 
@@ -196,15 +189,14 @@ public final class ApplicationService implements AutoCloseable {
 
     private GroupStatus open(int number) {
         return statuses.of(number)
-                .orElseThrow(
-                        () ->
-                                invalid(
-                                        statuses.hasManyGroups()
-                                                ? "group "
-                                                        + number
-                                                        + " is not open here: "
-                                                        + groups(statuses.openGroups())
-                                                : "this replica has no numbered groups: leave out --group"));
+                .orElseThrow(() ->
+                        invalid(
+                                statuses.hasManyGroups()
+                                        ? "group "
+                                                + number
+                                                + " is not open here: "
+                                                + groups(statuses.openGroups())
+                                        : "this replica has no numbered groups: leave out --group"));
     }
 
     private static String groups(List<Integer> open) {

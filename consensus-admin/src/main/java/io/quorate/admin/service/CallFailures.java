@@ -100,10 +100,9 @@ public final class CallFailures {
             } else {
                 whyNobodyLeads
                         .get()
-                        .ifPresent(
-                                why ->
-                                        detail.setMessage(
-                                                CallFailure.bounded(error.message() + ": " + why)));
+                        .ifPresent(why ->
+                                detail.setMessage(
+                                        CallFailure.bounded(error.message() + ": " + why)));
             }
         }
         return detail.build();

@@ -47,11 +47,8 @@ record MemberRelay<Q extends Message, A extends Message>(
                                         .thenCompose(
                                                 bytes -> handler.apply(parse(requests, bytes, 0)))
                                         .thenApply(reply -> encode(REPLY, reply))
-                                        .exceptionally(
-                                                failure ->
-                                                        encode(
-                                                                FAILURE,
-                                                                failures.of(failure).detail())));
+                                        .exceptionally(failure ->
+                                                encode(FAILURE, failures.of(failure).detail())));
     }
 
     private static Bytes encode(byte kind, Message message) {
@@ -82,10 +79,8 @@ record MemberRelay<Q extends Message, A extends Message>(
                                 Bytes.copyOf(request.toByteArray()),
                                 isDown ? RECONNECT_TIMEOUT : timeout);
         CompletableFuture<A> reply =
-                call.exceptionallyCompose(
-                                failure ->
-                                        CompletableFuture.failedStage(
-                                                unanswered(group, member, failure)))
+                call.exceptionallyCompose(failure ->
+                                CompletableFuture.failedStage(unanswered(group, member, failure)))
                         .thenApply(answer -> decode(answer.toByteArray()));
         reply.whenComplete((value, failure) -> call.cancel(false));
         return reply;
@@ -116,13 +111,10 @@ record MemberRelay<Q extends Message, A extends Message>(
         }
         String why =
                 brokenLink(group, member)
-                        .map(
-                                link ->
-                                        "no connection to "
-                                                + link.address()
-                                                + link.problem()
-                                                        .map(problem -> ": " + problem)
-                                                        .orElse(""))
+                        .map(link ->
+                                "no connection to "
+                                        + link.address()
+                                        + link.problem().map(problem -> ": " + problem).orElse(""))
                         .orElse("it hangs, or has not joined the group");
         return new CallFailure(
                 ErrorCode.UNAVAILABLE,

@@ -52,14 +52,13 @@ public final class Transfers implements AutoCloseable {
         }
         OutgoingStream<A> stream = new OutgoingStream<>(sink);
         try {
-            senders.execute(
-                    () -> {
-                        Optional<Throwable> failure = run(transfer, stream);
-                        limit.free().release();
-                        if (!stream.isCancelled()) {
-                            failure.ifPresentOrElse(sink::fail, sink::end);
-                        }
-                    });
+            senders.execute(() -> {
+                Optional<Throwable> failure = run(transfer, stream);
+                limit.free().release();
+                if (!stream.isCancelled()) {
+                    failure.ifPresentOrElse(sink::fail, sink::end);
+                }
+            });
         } catch (RejectedExecutionException e) {
             throw new ConsensusException(new ConsensusError.Closed(), e);
         }

@@ -100,14 +100,13 @@ public final class GroupStatus {
     private static void addFailedCommands(StatusReply.Builder status, FailedCommands failed) {
         FailedCommandStatus.Builder fields = status.getFailedCommandsBuilder();
         failed.pending()
-                .ifPresent(
-                        pending ->
-                                fields.setWaitingPosition(pending.position())
-                                        .setCause(
-                                                pending.type()
-                                                        + (pending.message().isEmpty()
-                                                                ? ""
-                                                                : ": " + pending.message())));
+                .ifPresent(pending ->
+                        fields.setWaitingPosition(pending.position())
+                                .setCause(
+                                        pending.type()
+                                                + (pending.message().isEmpty()
+                                                        ? ""
+                                                        : ": " + pending.message())));
         failed.awaited().forEach(member -> fields.addAwaited(member.value()));
         failed.lastRejected().ifPresent(last -> fields.setRejectedPosition(last.position()));
     }
@@ -149,15 +148,13 @@ public final class GroupStatus {
             problem = problem.or(() -> Optional.of("is not a member"));
         }
         problem =
-                problem.or(
-                        () ->
-                                replica.admin()
-                                        .failedCommands()
-                                        .pending()
-                                        .map(
-                                                pending ->
-                                                        "waits at the failed command at position "
-                                                                + pending.position()));
+                problem.or(() ->
+                        replica.admin()
+                                .failedCommands()
+                                .pending()
+                                .map(pending ->
+                                        "waits at the failed command at position "
+                                                + pending.position()));
         return problem.isPresent()
                 ? CompletableFuture.completedFuture(problem)
                 : Readiness.problem(replica.engine());
@@ -178,11 +175,10 @@ public final class GroupStatus {
     synchronized void sample() {
         generation()
                 .filter(now -> now.number() > sampledGeneration)
-                .ifPresent(
-                        now -> {
-                            sampledGeneration = now.number();
-                            history.engineChanged(now);
-                        });
+                .ifPresent(now -> {
+                    sampledGeneration = now.number();
+                    history.engineChanged(now);
+                });
         history.sample(member.progress(), PastSecond.newBuilder());
     }
 

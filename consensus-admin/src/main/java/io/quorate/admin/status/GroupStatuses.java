@@ -102,12 +102,10 @@ public final class GroupStatuses implements AutoCloseable {
     /** A group that was closed and opened again has another replica. */
     private @Nullable GroupStatus current(int group, @Nullable GroupStatus last) {
         return replicas.apply(group)
-                .map(
-                        replica ->
-                                last != null && last.replica().equals(replica)
-                                        ? last
-                                        : new GroupStatus(
-                                                replica, status -> addNode(status, group)))
+                .map(replica ->
+                        last != null && last.replica().equals(replica)
+                                ? last
+                                : new GroupStatus(replica, status -> addNode(status, group)))
                 .orElse(null);
     }
 

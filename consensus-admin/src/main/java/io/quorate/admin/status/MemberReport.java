@@ -84,10 +84,8 @@ public final class MemberReport {
     private static EngineStatus.Peer withSilence(EngineStatus.Peer peer, List<PeerLink> links) {
         long silence =
                 links.stream()
-                        .filter(
-                                link ->
-                                        link.peer().equals(peer.id())
-                                                && peer.sinceContactMillis() >= 0)
+                        .filter(link ->
+                                link.peer().equals(peer.id()) && peer.sinceContactMillis() >= 0)
                         .mapToLong(PeerLink::lostMillis)
                         .reduce(peer.sinceContactMillis(), Math::max);
         return new EngineStatus.Peer(peer.id(), peer.matched(), silence);
@@ -132,14 +130,10 @@ public final class MemberReport {
         for (PeerLink link : links) {
             link.problem()
                     .filter(problem -> status.membership().contains(link.peer()))
-                    .ifPresent(
-                            problem ->
-                                    StatusNotes.explain(
-                                            reply,
-                                            "no connection to node "
-                                                    + link.peer()
-                                                    + ": "
-                                                    + problem));
+                    .ifPresent(problem ->
+                            StatusNotes.explain(
+                                    reply,
+                                    "no connection to node " + link.peer() + ": " + problem));
         }
     }
 

@@ -60,10 +60,8 @@ public final class RecentHistory {
                                 .filter(second -> second.getAtMillis() <= until)
                                 .toList())
                 .addAllEvents(
-                        events.all(
-                                event ->
-                                        event.getAtMillis() > millis
-                                                && event.getAtMillis() <= until))
+                        events.all(event ->
+                                event.getAtMillis() > millis && event.getAtMillis() <= until))
                 .build();
     }
 

@@ -50,11 +50,9 @@ public final class StatusNotes {
                         .setTarget(change.target())
                         .setSafeStep(change.safeStep().orElse(0));
         change.steps()
-                .forEach(
-                        (node, step) -> {
-                            NodeStep.Builder each =
-                                    progress.addNodesBuilder().setNode(node.value());
-                            step.ifPresent(each::setStep);
-                        });
+                .forEach((node, step) -> {
+                    NodeStep.Builder each = progress.addNodesBuilder().setNode(node.value());
+                    step.ifPresent(each::setStep);
+                });
     }
 }

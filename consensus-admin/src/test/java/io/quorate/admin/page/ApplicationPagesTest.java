@@ -64,22 +64,19 @@ class ApplicationPagesTest {
             assertThat(status.get("keys").isJsonNull()).isTrue();
 
             first.admin().changeEngine("paxos", Map.of()).toCompletableFuture().join();
-            await(
-                    () ->
-                            application
-                                    .get(2, "/cluster/past")
-                                    .body()
-                                    .contains("paxos serves, generation 1"));
+            await(() ->
+                    application
+                            .get(2, "/cluster/past")
+                            .body()
+                            .contains("paxos serves, generation 1"));
 
             application.stop(3);
-            await(
-                    () ->
-                            application
-                                    .json(1, "/cluster")
-                                    .get("advice")
-                                    .toString()
-                                    .contains(
-                                            "quorate cluster replace 3 --endpoints localhost:7201"));
+            await(() ->
+                    application
+                            .json(1, "/cluster")
+                            .get("advice")
+                            .toString()
+                            .contains("quorate cluster replace 3 --endpoints localhost:7201"));
             application.stop(2);
             await(() -> state(application.json(1, "/cluster")).equals("no quorum"));
             assertThat(application.get(1, "/cluster").body())
@@ -97,21 +94,13 @@ class ApplicationPagesTest {
             await(() -> state(application.json(1, "/cluster")).equals("healthy"));
 
             Group.of(replica)
-                    .addConcerns(
-                            () ->
-                                    List.of(
-                                            new Concern(
-                                                    "a", "it is slow", "look", "quorate status")));
+                    .addConcerns(() ->
+                            List.of(new Concern("a", "it is slow", "look", "quorate status")));
             Group.of(replica)
                     .addConcerns(() -> List.of(new Concern("b", "a file expires", "renew it", "")));
             await(() -> state(application.json(1, "/cluster")).equals("degraded"));
-            await(
-                    () ->
-                            application
-                                    .json(1, "/cluster")
-                                    .get("advice")
-                                    .toString()
-                                    .contains("Renew it."));
+            await(() ->
+                    application.json(1, "/cluster").get("advice").toString().contains("Renew it."));
             assertThat(application.json(1, "/cluster").get("advice").toString())
                     .contains("It is slow. Look:", "quorate status --endpoints localhost:7201");
             assertThat(application.statuses(1).of(0).orElseThrow().clusterHealth().getHealth())

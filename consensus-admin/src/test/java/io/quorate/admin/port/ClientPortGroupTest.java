@@ -160,12 +160,8 @@ class ClientPortGroupTest {
         assertThat(failureOf(() -> caller.submit(command("1", session, 2).setGroup(8))).getCode())
                 .isEqualTo("SESSION_EXPIRED");
         Failure foreign =
-                failureOf(
-                        () ->
-                                caller.query(
-                                        named("sum")
-                                                .setGroup(8)
-                                                .setAtLeast(atSeven.getPosition())));
+                failureOf(() ->
+                        caller.query(named("sum").setGroup(8).setAtLeast(atSeven.getPosition())));
         assertThat(foreign.getCode()).isEqualTo("INVALID");
     }
 }

@@ -193,12 +193,9 @@ class ClientPortTest {
                         "deep", "StackOverflowError",
                         "large", "bytes of memory",
                         "hang", "within 2000 ms")
-                .forEach(
-                        (text, why) ->
-                                assertRefused(
-                                        failureOf(() -> caller.submit(command(text))),
-                                        "INVALID",
-                                        why));
+                .forEach((text, why) ->
+                        assertRefused(
+                                failureOf(() -> caller.submit(command(text))), "INVALID", why));
         tally.release.release();
 
         assertThat(caller.result(command("1"))).isEqualTo("1");
@@ -223,19 +220,15 @@ class ClientPortTest {
                         command("1").setSequence(1), "need a session",
                         command("1").setKey("k".repeat(256)), "up to 255",
                         command("1").setGroup(3), "no numbered groups")
-                .forEach(
-                        (request, why) ->
-                                assertRefused(
-                                        failureOf(() -> caller.submit(request)), "INVALID", why));
+                .forEach((request, why) ->
+                        assertRefused(failureOf(() -> caller.submit(request)), "INVALID", why));
         Map.of(
                         named("other"), "[broken, pad, sum]",
                         named("pad"), "cannot decode the argument",
                         named("sum").setAtLeast("7"), "not a position",
                         named("sum").setStaleMillis(-1), "staleness bound")
-                .forEach(
-                        (request, why) ->
-                                assertRefused(
-                                        failureOf(() -> caller.query(request)), "INVALID", why));
+                .forEach((request, why) ->
+                        assertRefused(failureOf(() -> caller.query(request)), "INVALID", why));
         Failure large = failureOf(() -> caller.submit(command("1".repeat(4 << 20))));
         assertRefused(large, "TOO_LARGE", "exceeds the limit");
         assertThat(large.getSize()).isEqualTo(4 << 20);
@@ -382,12 +375,11 @@ class ClientPortTest {
         caller.result(command("5", modest, 1));
 
         Failure end =
-                failureOf(
-                        () -> {
-                            for (int sequence = 1; sequence <= 30; sequence++) {
-                                caller.submit(command("pad 4000000", greedy, sequence));
-                            }
-                        });
+                failureOf(() -> {
+                    for (int sequence = 1; sequence <= 30; sequence++) {
+                        caller.submit(command("pad 4000000", greedy, sequence));
+                    }
+                });
 
         assertThat(end.getCode()).isEqualTo("SESSION_EXPIRED");
         assertThat(caller.result(command("5", modest, 1))).isEqualTo("5");
@@ -563,12 +555,11 @@ class ClientPortTest {
         while (seen.size() < 2) {
             feed.next().getEntriesList().stream()
                     .filter(FeedEntry::hasCommand)
-                    .forEach(
-                            e ->
-                                    seen.add(
-                                            e.getCommand().toStringUtf8()
-                                                    + "="
-                                                    + e.getResult().getValue().toStringUtf8()));
+                    .forEach(e ->
+                            seen.add(
+                                    e.getCommand().toStringUtf8()
+                                            + "="
+                                            + e.getResult().getValue().toStringUtf8()));
         }
         assertThat(seen).containsExactly("2=7", "3=10");
     }

@@ -58,20 +58,19 @@ class PortAccessTest {
                     .findServiceByName("AdminService")
                     .getMethods()
                     .stream()
-                    .filter(
-                            method ->
-                                    !Set.of(
-                                                    "GetUsers",
-                                                    "SetUsers",
-                                                    "Login",
-                                                    "ListNamespaces",
-                                                    "CreateNamespace",
-                                                    "UpdateNamespace",
-                                                    "DeleteNamespace",
-                                                    "PlanMoves",
-                                                    "StartMoves",
-                                                    "UploadBackup")
-                                            .contains(method.getName()))
+                    .filter(method ->
+                            !Set.of(
+                                            "GetUsers",
+                                            "SetUsers",
+                                            "Login",
+                                            "ListNamespaces",
+                                            "CreateNamespace",
+                                            "UpdateNamespace",
+                                            "DeleteNamespace",
+                                            "PlanMoves",
+                                            "StartMoves",
+                                            "UploadBackup")
+                                    .contains(method.getName()))
                     .map(method -> PortClient.ADMIN + method.getName())
                     .toList();
 
@@ -216,10 +215,9 @@ class PortAccessTest {
         assertThat(client.showing(first).outcome(ping).getCode()).isEqualTo("UNAUTHENTICATED");
 
         users("not a user");
-        PortClient.await(
-                () ->
-                        replica.concerns().stream()
-                                .anyMatch(concern -> concern.kind().equals("users-file")));
+        PortClient.await(() ->
+                replica.concerns().stream()
+                        .anyMatch(concern -> concern.kind().equals("users-file")));
         assertThat(client.showing(second).status().getConcernsList().toString())
                 .contains("keeps its previous users");
     }
@@ -240,11 +238,8 @@ class PortAccessTest {
 
         users(line(admin, Role.READ));
         PortClient other = client().showing(admin);
-        PortClient.await(
-                () ->
-                        other.outcome(PortClient.ADMIN + "Members")
-                                .getCode()
-                                .equals("PERMISSION_DENIED"));
+        PortClient.await(() ->
+                other.outcome(PortClient.ADMIN + "Members").getCode().equals("PERMISSION_DENIED"));
 
         assertThatThrownBy(() -> backup.forEachRemaining(part -> {}))
                 .hasMessageContaining("needs the role admin");

@@ -123,12 +123,11 @@ public final class AddressRace<T> {
      */
     public CompletableFuture<T> start(Function<List<InetAddress>, Order> order) {
         result.whenComplete((connection, failure) -> release());
-        onLoop(
-                () -> {
-                    ordering = order;
-                    startNanos = System.nanoTime();
-                    isStarted = true;
-                });
+        onLoop(() -> {
+            ordering = order;
+            startNanos = System.nanoTime();
+            isStarted = true;
+        });
         return result;
     }
 
@@ -234,9 +233,8 @@ public final class AddressRace<T> {
 
     private Optional<Turn> turn(List<InetAddress> addresses, long dueNanos) {
         return addresses.stream()
-                .filter(
-                        address ->
-                                attempts.stream().noneMatch(each -> each.address.equals(address)))
+                .filter(address ->
+                        attempts.stream().noneMatch(each -> each.address.equals(address)))
                 .findFirst()
                 .map(address -> new Turn(address, dueNanos));
     }
@@ -250,15 +248,13 @@ public final class AddressRace<T> {
         // The first attempt of a process loads a library, which is no fault of the host.
         startNanos = System.nanoTime() - now;
         attempts.add(new Attempt<>(address, now, outcome));
-        outcome.whenComplete(
-                (connection, failure) -> {
-                    if (failure != null) {
-                        reconsider();
-                    } else if (!winner.compareAndSet(null, address)
-                            || !result.complete(connection)) {
-                        close.accept(connection);
-                    }
-                });
+        outcome.whenComplete((connection, failure) -> {
+            if (failure != null) {
+                reconsider();
+            } else if (!winner.compareAndSet(null, address) || !result.complete(connection)) {
+                close.accept(connection);
+            }
+        });
     }
 
     /** The most telling reason: one such as a wrong certificate says more than a closed port. */
@@ -272,10 +268,9 @@ public final class AddressRace<T> {
         }
         List<Throwable> failures =
                 attempts.stream()
-                        .filter(
-                                each ->
-                                        named.contains(each.address)
-                                                && each.outcome.isCompletedExceptionally())
+                        .filter(each ->
+                                named.contains(each.address)
+                                        && each.outcome.isCompletedExceptionally())
                         .map(each -> each.outcome.handle((connection, failure) -> failure).join())
                         .toList();
         return failures.stream()

@@ -23,23 +23,21 @@ public final class BlockingSockets {
     public static CompletableFuture<Socket> connect(InetSocketAddress address, Executor threads) {
         Socket socket = new Socket();
         CompletableFuture<Socket> connected = new CompletableFuture<>();
-        threads.execute(
-                () -> {
-                    try {
-                        // A node that starts on this machine may need the connection's local port.
-                        socket.setReuseAddress(true);
-                        socket.setTcpNoDelay(true);
-                        socket.connect(address);
-                        connected.complete(socket);
-                    } catch (IOException | RuntimeException e) {
-                        connected.completeExceptionally(e);
-                    }
-                });
-        connected.exceptionally(
-                failure -> {
-                    close(socket);
-                    return socket;
-                });
+        threads.execute(() -> {
+            try {
+                // A node that starts on this machine may need the connection's local port.
+                socket.setReuseAddress(true);
+                socket.setTcpNoDelay(true);
+                socket.connect(address);
+                connected.complete(socket);
+            } catch (IOException | RuntimeException e) {
+                connected.completeExceptionally(e);
+            }
+        });
+        connected.exceptionally(failure -> {
+            close(socket);
+            return socket;
+        });
         return connected;
     }
 

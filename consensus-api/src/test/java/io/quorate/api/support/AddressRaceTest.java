@@ -209,11 +209,10 @@ class AddressRaceTest {
         }
         await(() -> asked.get() > 0);
         assertThat(asked).hasValue(1);
-        await(
-                () -> {
-                    System.gc();
-                    return first.refersTo(null);
-                });
+        await(() -> {
+            System.gc();
+            return first.refersTo(null);
+        });
     }
 
     private AddressRace<String> lostRace() {

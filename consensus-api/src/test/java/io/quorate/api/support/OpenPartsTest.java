@@ -18,18 +18,15 @@ class OpenPartsTest {
         OpenParts parts = new OpenParts();
         IOException later = new IOException();
         parts.add(() -> closed.add("first"));
-        parts.add(
-                () -> {
-                    throw later;
-                });
-        parts.add(
-                () -> {
-                    throw error;
-                });
-        parts.add(
-                () -> {
-                    throw error;
-                });
+        parts.add(() -> {
+            throw later;
+        });
+        parts.add(() -> {
+            throw error;
+        });
+        parts.add(() -> {
+            throw error;
+        });
 
         assertThatThrownBy(parts::close).isSameAs(error).hasSuppressedException(later);
 
@@ -40,17 +37,14 @@ class OpenPartsTest {
     void aFailedOpeningKeepsItsOwnFailure() {
         RuntimeException failure = new IllegalStateException();
 
-        assertThatThrownBy(
-                        () ->
-                                OpenParts.open(
-                                        parts -> {
-                                            parts.add(() -> closed.add("first"));
-                                            parts.add(
-                                                    () -> {
-                                                        throw error;
-                                                    });
-                                            throw failure;
-                                        }))
+        assertThatThrownBy(() ->
+                        OpenParts.open(parts -> {
+                            parts.add(() -> closed.add("first"));
+                            parts.add(() -> {
+                                throw error;
+                            });
+                            throw failure;
+                        }))
                 .isSameAs(failure);
 
         assertThat(closed).containsExactly("first");

@@ -20,10 +20,9 @@ public record ArchiveId(String cluster, String history) {
             for (String history : store.folders(cluster + "/")) {
                 List<String> folders = store.folders(cluster + "/" + history + "/");
                 if (folders.stream()
-                        .anyMatch(
-                                folder ->
-                                        List.of(SnapshotName.FOLDER, LogName.FOLDER)
-                                                .contains(folder + "/"))) {
+                        .anyMatch(folder ->
+                                List.of(SnapshotName.FOLDER, LogName.FOLDER)
+                                        .contains(folder + "/"))) {
                     all.add(new ArchiveId(cluster, history));
                 }
             }

@@ -74,14 +74,13 @@ public record Heartbeat(
     private static Optional<Heartbeat> parse(ArchiveId archive, String line) {
         return Optional.of(LINE.matcher(line))
                 .filter(fields -> fields.matches() && fields.group(1).equals(archive.history()))
-                .map(
-                        fields ->
-                                new Heartbeat(
-                                        archive,
-                                        Long.parseLong(fields.group(2)),
-                                        Long.parseLong(fields.group(3)),
-                                        Long.parseLong(fields.group(4)),
-                                        fields.group(5)))
+                .map(fields ->
+                        new Heartbeat(
+                                archive,
+                                Long.parseLong(fields.group(2)),
+                                Long.parseLong(fields.group(3)),
+                                Long.parseLong(fields.group(4)),
+                                fields.group(5)))
                 .filter(parsed -> parsed.line().equals(line));
     }
 

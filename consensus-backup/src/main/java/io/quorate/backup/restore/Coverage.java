@@ -56,13 +56,12 @@ public record Coverage(List<Range> ranges, long lastPosition) {
         long millis = snapshot.timeMillis();
         return stretches.stream()
                 .filter(stretch -> stretch.after() <= position && position < stretch.last())
-                .map(
-                        stretch ->
-                                new Range(
-                                        position,
-                                        millis,
-                                        stretch.last(),
-                                        Math.max(millis, stretch.lastMillis())))
+                .map(stretch ->
+                        new Range(
+                                position,
+                                millis,
+                                stretch.last(),
+                                Math.max(millis, stretch.lastMillis())))
                 .findFirst()
                 .orElse(new Range(position, millis, position, millis));
     }
@@ -83,10 +82,8 @@ public record Coverage(List<Range> ranges, long lastPosition) {
 
     public boolean has(long position) {
         return ranges.stream()
-                .anyMatch(
-                        range ->
-                                range.firstPosition() <= position
-                                        && position <= range.lastPosition());
+                .anyMatch(range ->
+                        range.firstPosition() <= position && position <= range.lastPosition());
     }
 
     /** A sentence for each gap that is not over by a position. */

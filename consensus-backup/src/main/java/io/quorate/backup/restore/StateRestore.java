@@ -159,10 +159,8 @@ public final class StateRestore {
         if (end == LogReplay.End.REACHED
                 || (end == LogReplay.End.LOG_ENDS
                         && same.stream()
-                                .anyMatch(
-                                        name ->
-                                                !point.includes(
-                                                        name.position() + 1, name.timeMillis())))) {
+                                .anyMatch(name ->
+                                        !point.includes(name.position() + 1, name.timeMillis())))) {
             return new Result(snapshot, position, replay.timeMillis(), false);
         }
         String reached =

@@ -218,11 +218,10 @@ public final class Verifier {
         SnapshotSurvey now = SnapshotSurvey.of(reader.archive());
         if (!now.names().isEmpty() && !now.names().contains(oldestThen)) {
             long oldest = now.names().get(0).position();
-            problems.removeIf(
-                    problem -> {
-                        Matcher missing = MISSING.matcher(problem);
-                        return missing.find() && Long.parseLong(missing.group(1)) <= oldest;
-                    });
+            problems.removeIf(problem -> {
+                Matcher missing = MISSING.matcher(problem);
+                return missing.find() && Long.parseLong(missing.group(1)) <= oldest;
+            });
             problems.addAll(now.damage());
         }
     }

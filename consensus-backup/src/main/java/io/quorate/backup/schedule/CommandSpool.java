@@ -316,17 +316,14 @@ final class CommandSpool {
     private synchronized Optional<Extent> extentAfter(long position) {
         Extent last = lastRead;
         return fileAfter(position)
-                .map(
-                        file ->
-                                new Extent(
-                                        file,
-                                        Math.max(position, file.after()),
-                                        last != null
-                                                        && last.file() == file
-                                                        && last.position() <= position
-                                                ? last.end()
-                                                : file.headerBytes(),
-                                        file.size()));
+                .map(file ->
+                        new Extent(
+                                file,
+                                Math.max(position, file.after()),
+                                last != null && last.file() == file && last.position() <= position
+                                        ? last.end()
+                                        : file.headerBytes(),
+                                file.size()));
     }
 
     private static Batch read(Extent extent) throws IOException {
@@ -342,10 +339,8 @@ final class CommandSpool {
         return new Batch(
                 extent.position(),
                 records.stream()
-                        .filter(
-                                record ->
-                                        !SpoolFile.isSkip(record)
-                                                && record.position() > extent.position())
+                        .filter(record ->
+                                !SpoolFile.isSkip(record) && record.position() > extent.position())
                         .toList());
     }
 

@@ -292,11 +292,10 @@ final class GroupBackup implements LogThreads.Source {
         long now = nowMillis();
         Optional<Failure> lasting =
                 failure()
-                        .filter(
-                                failure ->
-                                        isForked
-                                                || now - failure.sinceMillis()
-                                                        >= settings.ticks(FAILING_TICKS));
+                        .filter(failure ->
+                                isForked
+                                        || now - failure.sinceMillis()
+                                                >= settings.ticks(FAILING_TICKS));
         String remedy =
                 isForked
                         ? "stop the copy; then give this cluster another folder or url for its backups, and restart its nodes"
@@ -306,13 +305,9 @@ final class GroupBackup implements LogThreads.Source {
                 .or(() -> otherProblem(now))
                 .or(this::retentionProblem)
                 .stream()
-                .map(
-                        problem ->
-                                new Concern(
-                                        CONCERN,
-                                        "at node " + origin.node() + ", " + problem,
-                                        remedy,
-                                        ""))
+                .map(problem ->
+                        new Concern(
+                                CONCERN, "at node " + origin.node() + ", " + problem, remedy, ""))
                 .toList();
     }
 

@@ -160,14 +160,13 @@ final class LeftSpools implements AutoCloseable {
         public List<Concern> concerns() {
             return problem
                     .filter(any -> age().toMillis() >= settings.ticks(GroupBackup.FAILING_TICKS))
-                    .map(
-                            text ->
-                                    new Concern(
-                                            GroupBackup.CONCERN,
-                                            text,
-                                            "check the store, and the node's access to it; to give up these commands, stop the node and delete "
-                                                    + folder,
-                                            ""))
+                    .map(text ->
+                            new Concern(
+                                    GroupBackup.CONCERN,
+                                    text,
+                                    "check the store, and the node's access to it; to give up these commands, stop the node and delete "
+                                            + folder,
+                                    ""))
                     .stream()
                     .toList();
         }

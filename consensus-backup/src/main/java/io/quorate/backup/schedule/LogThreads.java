@@ -62,11 +62,10 @@ final class LogThreads implements AutoCloseable {
     /** Removes a source, and runs its last step once no upload of it is under way. */
     Future<?> finish(Source source, Runnable last) {
         Semaphore turn = Objects.requireNonNull(sources.remove(source));
-        return pool.submit(
-                () -> {
-                    turn.acquireUninterruptibly();
-                    last.run();
-                });
+        return pool.submit(() -> {
+            turn.acquireUninterruptibly();
+            last.run();
+        });
     }
 
     private void offerTurn(Source source, Semaphore turn) {

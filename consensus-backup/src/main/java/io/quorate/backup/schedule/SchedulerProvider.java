@@ -67,11 +67,10 @@ public final class SchedulerProvider implements BackupSchedulerProvider {
         }
         ObjectStores stores = new ObjectStores();
         return stores.urlProblem(url)
-                .map(
-                        problem ->
-                                List.of(
-                                        new SettingProblem(
-                                                BackupSettings.URL, "cannot be used: " + problem)))
+                .map(problem ->
+                        List.of(
+                                new SettingProblem(
+                                        BackupSettings.URL, "cannot be used: " + problem)))
                 .orElseGet(() -> stores.problems(url, valuesOf(settings)));
     }
 

@@ -173,12 +173,10 @@ final class UploadSchedule {
         frontier.setSnapshot(newest);
         patienceTicks =
                 survey.newest()
-                        .map(
-                                index ->
-                                        Math.min(
-                                                PATIENCE_TICKS_MAX,
-                                                PATIENCE_TICKS
-                                                        + index.bytes() / COPIED_BYTES_PER_TICK))
+                        .map(index ->
+                                Math.min(
+                                        PATIENCE_TICKS_MAX,
+                                        PATIENCE_TICKS + index.bytes() / COPIED_BYTES_PER_TICK))
                         .orElse((long) FIRST_PATIENCE_TICKS);
         return survey;
     }

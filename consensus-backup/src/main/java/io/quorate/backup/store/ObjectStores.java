@@ -82,12 +82,11 @@ public final class ObjectStores {
     private static Settings settingsOf(ObjectStoreProvider provider, Map<String, String> values) {
         String prefix = keyOf(provider, "");
         Map<String, String> own = new HashMap<>();
-        values.forEach(
-                (key, value) -> {
-                    if (key.startsWith(prefix)) {
-                        own.put(key.substring(prefix.length()), value);
-                    }
-                });
+        values.forEach((key, value) -> {
+            if (key.startsWith(prefix)) {
+                own.put(key.substring(prefix.length()), value);
+            }
+        });
         return Settings.of(provider, own);
     }
 }

@@ -63,10 +63,8 @@ class BackupSimulationTest extends BackupRig {
         cluster.assertRestores(RestorePoint.LATEST);
         assertThat(cluster.verify().problems()).isEmpty();
         assertThat(cluster.nodes)
-                .allSatisfy(
-                        node ->
-                                assertThat(node.backup.status().position())
-                                        .isEqualTo(cluster.log.size()));
+                .allSatisfy(node ->
+                        assertThat(node.backup.status().position()).isEqualTo(cluster.log.size()));
     }
 
     /** Lets other nodes work while one is in a call to the store. */
@@ -132,10 +130,9 @@ class BackupSimulationTest extends BackupRig {
         }
         assertThat(cluster.damage).isEmpty();
         assertThat(cluster.nodes)
-                .allSatisfy(
-                        node ->
-                                assertThat(node.backup.status().problem().orElse(""))
-                                        .doesNotContain("another command"));
+                .allSatisfy(node ->
+                        assertThat(node.backup.status().problem().orElse(""))
+                                .doesNotContain("another command"));
         store.isAway = wasAway;
     }
 

@@ -43,12 +43,11 @@ class BackupThreadsTest extends BackupRig {
         backup.record(new Journal(folder), command -> OptionalLong.empty())
                 .apply(
                         group.log.stream()
-                                .map(
-                                        slot ->
-                                                new Decision(
-                                                        slot.position(),
-                                                        1,
-                                                        Bytes.utf8(slot.command().orElseThrow())))
+                                .map(slot ->
+                                        new Decision(
+                                                slot.position(),
+                                                1,
+                                                Bytes.utf8(slot.command().orElseThrow())))
                                 .toList());
         backup.start(group.node(1));
         return backup;

@@ -50,10 +50,8 @@ class ContinuousBackupTest extends BackupRig {
         assertThat(store.namesWith("/log/")).hasSize(100);
         assertThat(store.namesWith("/snapshots/")).hasSize(1);
         assertThat(cluster.nodes)
-                .allSatisfy(
-                        node ->
-                                assertThat(node.backup.status().age())
-                                        .isLessThan(Duration.ofSeconds(7)));
+                .allSatisfy(node ->
+                        assertThat(node.backup.status().age()).isLessThan(Duration.ofSeconds(7)));
     }
 
     @Test

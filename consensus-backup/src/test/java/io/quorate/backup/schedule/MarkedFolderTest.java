@@ -92,16 +92,15 @@ class MarkedFolderTest {
         MarkedFolder store = open("other", "node");
         store.put("c/id/a", CONTENT);
         Path away = directory.resolve("away");
-        assertThatThrownBy(
-                        () ->
-                                store.list(
-                                        "c/id/",
-                                        "",
-                                        entry ->
-                                                directory
-                                                        .resolve("other")
-                                                        .toFile()
-                                                        .renameTo(away.toFile())))
+        assertThatThrownBy(() ->
+                        store.list(
+                                "c/id/",
+                                "",
+                                entry ->
+                                        directory
+                                                .resolve("other")
+                                                .toFile()
+                                                .renameTo(away.toFile())))
                 .hasMessageContaining("mount its disk");
     }
 }

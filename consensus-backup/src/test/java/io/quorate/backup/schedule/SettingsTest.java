@@ -51,11 +51,10 @@ class SettingsTest {
                         Map.of("folder", "b", "recipients", key + "," + SECRET), "has a secret key",
                         Map.of("folder", folder.resolve("b").toString(), "recipients", key),
                                 "lost with it")
-                .forEach(
-                        (given, advice) ->
-                                assertThatThrownBy(() -> open(given))
-                                        .hasMessageContaining(advice)
-                                        .hasMessageNotContaining(SECRET));
+                .forEach((given, advice) ->
+                        assertThatThrownBy(() -> open(given))
+                                .hasMessageContaining(advice)
+                                .hasMessageNotContaining(SECRET));
 
         open(
                 Map.of(

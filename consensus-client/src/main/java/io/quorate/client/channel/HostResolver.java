@@ -97,12 +97,11 @@ public final class HostResolver extends NameResolver {
     public void refresh() {
         if (!resolving) {
             resolving = true;
-            threads.execute(
-                    () -> {
-                        Optional.ofNullable(args.getArg(PREPARATION)).ifPresent(Runnable::run);
-                        SocketAddress found = address();
-                        args.getSynchronizationContext().execute(() -> publish(found));
-                    });
+            threads.execute(() -> {
+                Optional.ofNullable(args.getArg(PREPARATION)).ifPresent(Runnable::run);
+                SocketAddress found = address();
+                args.getSynchronizationContext().execute(() -> publish(found));
+            });
         }
     }
 

@@ -115,24 +115,22 @@ final class RacingBalancer extends LoadBalancer {
     /** Connects to one address. Any thread may call this. */
     private CompletableFuture<Subchannel> attempt(SocketAddress address) {
         CompletableFuture<Subchannel> ready = new CompletableFuture<>();
-        context.execute(
-                () -> {
-                    if (isShutdown || ready.isDone()) {
-                        return;
-                    }
-                    Subchannel subchannel =
-                            helper.createSubchannel(
-                                    CreateSubchannelArgs.newBuilder()
-                                            .setAddresses(new EquivalentAddressGroup(address))
-                                            .build());
-                    subchannel.start(state -> onState(subchannel, state, ready));
-                    subchannel.requestConnection();
-                    ready.exceptionally(
-                            failure -> {
-                                discard(subchannel);
-                                return subchannel;
-                            });
-                });
+        context.execute(() -> {
+            if (isShutdown || ready.isDone()) {
+                return;
+            }
+            Subchannel subchannel =
+                    helper.createSubchannel(
+                            CreateSubchannelArgs.newBuilder()
+                                    .setAddresses(new EquivalentAddressGroup(address))
+                                    .build());
+            subchannel.start(state -> onState(subchannel, state, ready));
+            subchannel.requestConnection();
+            ready.exceptionally(failure -> {
+                discard(subchannel);
+                return subchannel;
+            });
+        });
         return ready;
     }
 

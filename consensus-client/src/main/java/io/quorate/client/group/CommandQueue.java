@@ -152,34 +152,29 @@ final class CommandQueue {
         OpenSessionRequest.Builder request =
                 OpenSessionRequest.newBuilder().setTimeoutMillis(sessionMillis);
         group.ifPresent(request::setGroup);
-        calls.retry(
-                        (node, nanos) ->
-                                calls.limit(
-                                                calls.send(
-                                                        node,
-                                                        PortMethod.OPEN_SESSION,
-                                                        request.build()),
-                                                node,
-                                                nanos)
-                                        .whenComplete(this::noteOpeningProblem))
-                .whenComplete(
-                        (reply, failure) -> {
-                            isOpening = false;
-                            if (failure == null) {
-                                confirmedNanos = host.nanoTime();
-                                pipeline =
-                                        new Pipeline(
-                                                host,
-                                                calls,
-                                                new Session(group, reply.getSession()),
-                                                advance::request,
-                                                onFailOver);
-                            } else if (!(PortCalls.unwrap(failure).error()
-                                    instanceof ConsensusError.Timeout)) {
-                                failQueued(PortCalls.unwrap(failure));
-                            }
-                            advance.request();
-                        });
+        calls.retry((node, nanos) ->
+                        calls.limit(
+                                        calls.send(node, PortMethod.OPEN_SESSION, request.build()),
+                                        node,
+                                        nanos)
+                                .whenComplete(this::noteOpeningProblem))
+                .whenComplete((reply, failure) -> {
+                    isOpening = false;
+                    if (failure == null) {
+                        confirmedNanos = host.nanoTime();
+                        pipeline =
+                                new Pipeline(
+                                        host,
+                                        calls,
+                                        new Session(group, reply.getSession()),
+                                        advance::request,
+                                        onFailOver);
+                    } else if (!(PortCalls.unwrap(failure).error()
+                            instanceof ConsensusError.Timeout)) {
+                        failQueued(PortCalls.unwrap(failure));
+                    }
+                    advance.request();
+                });
     }
 
     /** Commands may time out while the attempts go on. Silence says less than any other failure. */

@@ -100,14 +100,13 @@ final class Discovery {
         askedNanos = host.nanoTime();
         calls.call(PortMethod.MEMBERS, request)
                 .thenCompose(this::onMembers)
-                .whenComplete(
-                        (done, failure) -> {
-                            isAsking = false;
-                            cancelTimer = host.after(pauseNanos, this::onTimer);
-                            pauseNanos = Math.min(PAUSE_NANOS_MAX, 2 * pauseNanos);
-                            onRound.run();
-                            firstRound.complete(null);
-                        });
+                .whenComplete((done, failure) -> {
+                    isAsking = false;
+                    cancelTimer = host.after(pauseNanos, this::onTimer);
+                    pauseNanos = Math.min(PAUSE_NANOS_MAX, 2 * pauseNanos);
+                    onRound.run();
+                    firstRound.complete(null);
+                });
     }
 
     private CompletableFuture<Void> onMembers(MembersReply reply) {
@@ -140,11 +139,10 @@ final class Discovery {
     /** Calls move to the leader only once it has answered, since this machine may not reach it. */
     private CompletableFuture<Void> preferIfLeading(String endpoint) {
         return calls.callOnce(endpoint, PortMethod.MEMBERS, request)
-                .thenAccept(
-                        reply -> {
-                            if (reply.getLeader() == reply.getNode()) {
-                                calls.routes().prefer(endpoint);
-                            }
-                        });
+                .thenAccept(reply -> {
+                    if (reply.getLeader() == reply.getNode()) {
+                        calls.routes().prefer(endpoint);
+                    }
+                });
     }
 }

@@ -118,14 +118,13 @@ public final class GroupClient {
         }
         (isLinearizable ? atLeader : nearby)
                 .call(PortMethod.QUERY, request.build())
-                .whenComplete(
-                        (reply, failure) -> {
-                            if (failure == null) {
-                                receiver.onReply(reply);
-                            } else {
-                                receiver.onFailure(PortCalls.unwrap(failure));
-                            }
-                        });
+                .whenComplete((reply, failure) -> {
+                    if (failure == null) {
+                        receiver.onReply(reply);
+                    } else {
+                        receiver.onFailure(PortCalls.unwrap(failure));
+                    }
+                });
     }
 
     /**

@@ -118,19 +118,18 @@ final class Pipeline {
         PortNode node = calls.routes().node(endpoint);
         inFlight.add(command);
         send(command, node)
-                .whenComplete(
-                        (reply, thrown) -> {
-                            Failure failure = onOutcome(command, reply, thrown);
-                            hasProgressed = true;
-                            while (!inFlight.isEmpty() && !inFlight.getFirst().isInFlight()) {
-                                inFlight.removeFirst();
-                            }
-                            if (failure != null && state == State.FLOWING) {
-                                state = State.INTERRUPTED;
-                                calls.routes().avoidAfter(node.endpoint, failure);
-                            }
-                            onChange.run();
-                        });
+                .whenComplete((reply, thrown) -> {
+                    Failure failure = onOutcome(command, reply, thrown);
+                    hasProgressed = true;
+                    while (!inFlight.isEmpty() && !inFlight.getFirst().isInFlight()) {
+                        inFlight.removeFirst();
+                    }
+                    if (failure != null && state == State.FLOWING) {
+                        state = State.INTERRUPTED;
+                        calls.routes().avoidAfter(node.endpoint, failure);
+                    }
+                    onChange.run();
+                });
     }
 
     private CompletableFuture<SubmitReply> send(Command command, PortNode node) {
@@ -189,19 +188,18 @@ final class Pipeline {
         }
         state = State.SEARCHING;
         calls.retry(this::retryFirst)
-                .whenComplete(
-                        (settled, failure) -> {
-                            if (state == State.SEARCHING) {
-                                state = failure == null ? State.FLOWING : State.INTERRUPTED;
-                                if (failure == null) {
-                                    sendAgain();
-                                    onFailOver.run();
-                                } else {
-                                    failIfRefused(PortCalls.unwrap(failure));
-                                }
-                                onChange.run();
-                            }
-                        });
+                .whenComplete((settled, failure) -> {
+                    if (state == State.SEARCHING) {
+                        state = failure == null ? State.FLOWING : State.INTERRUPTED;
+                        if (failure == null) {
+                            sendAgain();
+                            onFailOver.run();
+                        } else {
+                            failIfRefused(PortCalls.unwrap(failure));
+                        }
+                        onChange.run();
+                    }
+                });
     }
 
     /** A search ends with an invalid call only if the group refuses the client's credentials. */
@@ -223,17 +221,16 @@ final class Pipeline {
         }
         endpoint = node.endpoint;
         return calls.limit(send(first, node), node, timeoutNanos)
-                .handle(
-                        (reply, thrown) -> {
-                            Failure failure = onOutcome(first, reply, thrown);
-                            if (failure != null) {
-                                throw failure.isRetryable() || failure.isTurnedAway()
-                                        ? FutureFailure.unchecked(failure.cause())
-                                        : CallerFailure.refused(
-                                                CallerFailure.Code.UNAVAILABLE, failure.message());
-                            }
-                            return true;
-                        });
+                .handle((reply, thrown) -> {
+                    Failure failure = onOutcome(first, reply, thrown);
+                    if (failure != null) {
+                        throw failure.isRetryable() || failure.isTurnedAway()
+                                ? FutureFailure.unchecked(failure.cause())
+                                : CallerFailure.refused(
+                                        CallerFailure.Code.UNAVAILABLE, failure.message());
+                    }
+                    return true;
+                });
     }
 
     private void sendAgain() {

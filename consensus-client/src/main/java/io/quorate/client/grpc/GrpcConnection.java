@@ -70,14 +70,13 @@ final class GrpcConnection implements Connection {
             call.request(1);
             call.sendMessage(request);
             call.halfClose();
-            listener.reply.whenComplete(
-                    (reply, failure) -> {
-                        if (failure == null) {
-                            beside.onAccepted(request);
-                        } else {
-                            call.cancel("the caller has given up", null);
-                        }
-                    });
+            listener.reply.whenComplete((reply, failure) -> {
+                if (failure == null) {
+                    beside.onAccepted(request);
+                } else {
+                    call.cancel("the caller has given up", null);
+                }
+            });
         }
         return listener.reply;
     }

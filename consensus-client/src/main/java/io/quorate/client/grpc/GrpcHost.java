@@ -57,11 +57,8 @@ public final class GrpcHost implements ClientHost {
         this.network = new NioEventLoopGroup(1, threads.factory("client-loop"));
         this.loop = network.next();
         this.workers =
-                Executors.newCachedThreadPool(
-                        work ->
-                                threads.add(
-                                        new CallbackQueue.CallbackThread(
-                                                work, "client-callbacks")));
+                Executors.newCachedThreadPool(work ->
+                        threads.add(new CallbackQueue.CallbackThread(work, "client-callbacks")));
         this.callbacks =
                 new CallbackQueue(
                         System::nanoTime,

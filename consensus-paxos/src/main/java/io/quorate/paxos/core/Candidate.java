@@ -161,17 +161,15 @@ final class Candidate {
      * part, and only shows the voter that phase 1 is still running.
      */
     void sendPrepare(boolean onceDurable, Effects<PaxosMessage> effects) {
-        expected.forEach(
-                (voter, next) -> {
-                    boolean isNeeded = !prepared && (promisedMask & quorums.bit(voter)) == 0;
-                    Prepare prepare =
-                            new Prepare(ballot, isNeeded ? next : lastReported() + 1, released);
-                    if (onceDurable) {
-                        effects.sendWhenDurable(voter, prepare);
-                    } else {
-                        effects.send(voter, prepare);
-                    }
-                });
+        expected.forEach((voter, next) -> {
+            boolean isNeeded = !prepared && (promisedMask & quorums.bit(voter)) == 0;
+            Prepare prepare = new Prepare(ballot, isNeeded ? next : lastReported() + 1, released);
+            if (onceDurable) {
+                effects.sendWhenDurable(voter, prepare);
+            } else {
+                effects.send(voter, prepare);
+            }
+        });
     }
 
     private long lastReported() {

@@ -294,17 +294,16 @@ final class Leadership {
         for (NodeId peer : peers.ids()) {
             flights.overdueAt(peer, now, timeoutTicks)
                     .filter(missed -> missed.isProbeDue(now))
-                    .ifPresent(
-                            missed ->
-                                    effects.send(
-                                            peer,
-                                            new Prepare(
-                                                    ballot,
-                                                    missed.probe(
-                                                            nextSlot + config.window(),
-                                                            broadcast.seq(),
-                                                            now,
-                                                            timeoutTicks))));
+                    .ifPresent(missed ->
+                            effects.send(
+                                    peer,
+                                    new Prepare(
+                                            ballot,
+                                            missed.probe(
+                                                    nextSlot + config.window(),
+                                                    broadcast.seq(),
+                                                    now,
+                                                    timeoutTicks))));
         }
     }
 

@@ -124,12 +124,11 @@ final class MissedProposals {
      */
     List<Long> due() {
         List<Long> due = new ArrayList<>();
-        missing.forEach(
-                (slot, last) -> {
-                    if (last.seq <= settled()) {
-                        due.add(slot);
-                    }
-                });
+        missing.forEach((slot, last) -> {
+            if (last.seq <= settled()) {
+                due.add(slot);
+            }
+        });
         return due;
     }
 

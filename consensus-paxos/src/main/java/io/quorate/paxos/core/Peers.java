@@ -193,12 +193,11 @@ final class Peers {
     /** The peers whose decided position, as far as it is known here, is below {@code position}. */
     List<NodeId> lacking(long position) {
         List<NodeId> lacking = new ArrayList<>();
-        peers.forEach(
-                (id, progress) -> {
-                    if (progress.decided < position) {
-                        lacking.add(id);
-                    }
-                });
+        peers.forEach((id, progress) -> {
+            if (progress.decided < position) {
+                lacking.add(id);
+            }
+        });
         return lacking;
     }
 

@@ -251,11 +251,10 @@ final class Proposer {
         leadership
                 .peers()
                 .successor(chosen, node.clock().now(), node.contactTicks())
-                .ifPresent(
-                        id -> {
-                            sentLeadNow = true;
-                            effects.send(id, new LeadNow(leadership.ballot(), false));
-                        });
+                .ifPresent(id -> {
+                    sentLeadNow = true;
+                    effects.send(id, new LeadNow(leadership.ballot(), false));
+                });
     }
 
     // ---- proposals and replies ----

@@ -141,15 +141,14 @@ public final class Quorums {
         @Override
         public Quorums weighted(Map<NodeId, Integer> byVoter) {
             int[] weights = new int[voters.size()];
-            byVoter.forEach(
-                    (voter, weight) -> {
-                        int index = voters.indexOf(voter);
-                        if (index < 0) {
-                            throw new IllegalArgumentException(
-                                    "quorum '" + spec + "': node " + voter + " does not vote");
-                        }
-                        weights[index] = weight;
-                    });
+            byVoter.forEach((voter, weight) -> {
+                int index = voters.indexOf(voter);
+                if (index < 0) {
+                    throw new IllegalArgumentException(
+                            "quorum '" + spec + "': node " + voter + " does not vote");
+                }
+                weights[index] = weight;
+            });
             long total = Arrays.stream(weights).asLongStream().sum();
             return new Quorums(voters, spec, weights, total / 2 + 1, total - total / 2, 0);
         }

@@ -176,14 +176,13 @@ final class Bench implements Effects<PaxosMessage> {
         ended();
         List<Held> waiting = new ArrayList<>(held);
         held.clear();
-        waiting.forEach(
-                one -> {
-                    if (one.lsn() <= durable) {
-                        sent.add(one.sent());
-                    } else {
-                        held.add(one);
-                    }
-                });
+        waiting.forEach(one -> {
+            if (one.lsn() <= durable) {
+                sent.add(one.sent());
+            } else {
+                held.add(one);
+            }
+        });
         return this;
     }
 

@@ -41,20 +41,19 @@ public final class Generators {
                                 .ofMaxSize(7),
                         Arbitraries.integers(),
                         Arbitraries.of("", "host", "h\u00f6st-\u4e16"))
-                .as(
-                        (ids, learners, host) -> {
-                            List<Member> members = new ArrayList<>();
-                            for (int id : ids) {
-                                boolean votes = members.isEmpty() || (learners >> id & 1) == 0;
-                                members.add(
-                                        new Member(
-                                                NodeId.of(id),
-                                                host + ":" + id,
-                                                host,
-                                                votes ? Member.Role.VOTER : Member.Role.LEARNER));
-                            }
-                            return members;
-                        });
+                .as((ids, learners, host) -> {
+                    List<Member> members = new ArrayList<>();
+                    for (int id : ids) {
+                        boolean votes = members.isEmpty() || (learners >> id & 1) == 0;
+                        members.add(
+                                new Member(
+                                        NodeId.of(id),
+                                        host + ":" + id,
+                                        host,
+                                        votes ? Member.Role.VOTER : Member.Role.LEARNER));
+                    }
+                    return members;
+                });
     }
 
     /** Valid encodings with one byte replaced, inserted or removed, or cut off at any place. */
@@ -64,20 +63,17 @@ public final class Generators {
                         Arbitraries.integers().between(0, 3),
                         Arbitraries.integers().between(0, 500),
                         Arbitraries.bytes())
-                .as(
-                        (bytes, kind, place, value) -> {
-                            int at = place % bytes.size();
-                            Bytes head = bytes.slice(0, at);
-                            Bytes other = Bytes.wrap(new byte[] {value});
-                            return switch (kind) {
-                                case 0 ->
-                                        head.concat(other)
-                                                .concat(bytes.slice(at + 1, bytes.size()));
-                                case 1 -> head.concat(other).concat(bytes.slice(at, bytes.size()));
-                                case 2 -> head.concat(bytes.slice(at + 1, bytes.size()));
-                                default -> head;
-                            };
-                        });
+                .as((bytes, kind, place, value) -> {
+                    int at = place % bytes.size();
+                    Bytes head = bytes.slice(0, at);
+                    Bytes other = Bytes.wrap(new byte[] {value});
+                    return switch (kind) {
+                        case 0 -> head.concat(other).concat(bytes.slice(at + 1, bytes.size()));
+                        case 1 -> head.concat(other).concat(bytes.slice(at, bytes.size()));
+                        case 2 -> head.concat(bytes.slice(at + 1, bytes.size()));
+                        default -> head;
+                    };
+                });
     }
 
     /** The decoded value, or empty if the decoder refuses the bytes in the one permitted way. */
@@ -105,10 +101,8 @@ public final class Generators {
                         bytes().map(Value::command),
                         ballots().map(Value::barrier),
                         members()
-                                .map(
-                                        members ->
-                                                Configuration.of(1, 0, members, "majority")
-                                                        .value()));
+                                .map(members ->
+                                        Configuration.of(1, 0, members, "majority").value()));
         return Combinators.combine(numbers().filter(slot -> slot > 0), ballots(), numbers(), values)
                 .as((slot, ballot, era, value) -> new Item(slot, ballot, era % slot, value))
                 .list()

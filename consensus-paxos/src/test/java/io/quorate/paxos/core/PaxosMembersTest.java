@@ -427,10 +427,8 @@ class PaxosMembersTest {
     void membersThatDoNotFollowTheCurrentOnesStopTheNode() {
         Bench bench = Bench.of(3);
         Value next = members(7, "majority", Bench.voter(1), Bench.voter(2));
-        assertThatThrownBy(
-                        () ->
-                                bench.receive(N2, new Learned(List.of(new Item(1, B2, 0, next)), 1))
-                                        .sync())
+        assertThatThrownBy(() ->
+                        bench.receive(N2, new Learned(List.of(new Item(1, B2, 0, next)), 1)).sync())
                 .isInstanceOf(InvariantViolation.class)
                 .hasMessageContaining("no members skipped");
     }

@@ -207,14 +207,10 @@ class PaxosPriorityTest {
     void priorityDoesNotUndoATransferThatWasRequestedUntilItIsOld() {
         Map<NodeId, Bench> nodes = new TreeMap<>();
         Map.of(N1, 100, N2, 75, N3, 50)
-                .forEach(
-                        (id, priority) ->
-                                nodes.put(
-                                        id,
-                                        Bench.of(
-                                                id,
-                                                3,
-                                                Bench.config("majority").withPriority(priority))));
+                .forEach((id, priority) ->
+                        nodes.put(
+                                id,
+                                Bench.of(id, 3, Bench.config("majority").withPriority(priority))));
         assertThat(leadersWithin(nodes, 1_000)).endsWith(N1);
         nodes.get(N1).transfer(9, N3);
         assertThat(leadersWithin(nodes, 5_000)).containsExactly(N1, N3);

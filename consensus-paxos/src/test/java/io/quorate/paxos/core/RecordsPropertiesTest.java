@@ -36,33 +36,24 @@ class RecordsPropertiesTest {
     Arbitrary<Written> records() {
         return Arbitraries.oneOf(
                 Generators.ballots()
-                        .map(
-                                ballot ->
-                                        new Written(
-                                                Records.promised(ballot),
-                                                List.of(new Promised(ballot)))),
+                        .map(ballot ->
+                                new Written(
+                                        Records.promised(ballot), List.of(new Promised(ballot)))),
                 Generators.items()
-                        .map(
-                                items ->
-                                        new Written(
-                                                Records.accepted(items),
-                                                items.stream().map(Accepted::new).toList())),
+                        .map(items ->
+                                new Written(
+                                        Records.accepted(items),
+                                        items.stream().map(Accepted::new).toList())),
                 Generators.items()
-                        .map(
-                                items ->
-                                        new Written(
-                                                Records.chosen(items),
-                                                items.stream().map(Chosen::new).toList())),
+                        .map(items ->
+                                new Written(
+                                        Records.chosen(items),
+                                        items.stream().map(Chosen::new).toList())),
                 Combinators.combine(Generators.ballots(), numbers(), numbers())
-                        .as(
-                                (ballot, trimmed, more) ->
-                                        new Written(
-                                                Records.checkpoint(ballot, trimmed, trimmed + more),
-                                                List.of(
-                                                        new Checkpoint(
-                                                                ballot,
-                                                                trimmed,
-                                                                trimmed + more)))));
+                        .as((ballot, trimmed, more) ->
+                                new Written(
+                                        Records.checkpoint(ballot, trimmed, trimmed + more),
+                                        List.of(new Checkpoint(ballot, trimmed, trimmed + more)))));
     }
 
     @Provide
@@ -73,9 +64,8 @@ class RecordsPropertiesTest {
     @Provide
     Arbitrary<Configuration> configurations() {
         return Combinators.combine(numbers(), numbers(), members())
-                .as(
-                        (version, previous, members) ->
-                                Configuration.of(version, previous, members, "majority"));
+                .as((version, previous, members) ->
+                        Configuration.of(version, previous, members, "majority"));
     }
 
     @Provide

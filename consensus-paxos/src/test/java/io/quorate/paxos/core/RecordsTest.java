@@ -65,13 +65,10 @@ class RecordsTest {
         Bytes whole = Records.accepted(ITEMS);
         for (int end = 0; end < whole.size(); end++) {
             Bytes part = whole.slice(0, end);
-            assertThatThrownBy(
-                            () ->
-                                    Records.read(
-                                            part,
-                                            new Acceptor(
-                                                    Bench.config("majority"),
-                                                    Duration.ofMillis(10))))
+            assertThatThrownBy(() ->
+                            Records.read(
+                                    part,
+                                    new Acceptor(Bench.config("majority"), Duration.ofMillis(10))))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }

@@ -123,10 +123,9 @@ final class Configuration {
         for (Member other : others) {
             boolean free =
                     all.stream()
-                            .noneMatch(
-                                    member ->
-                                            member.id().equals(other.id())
-                                                    || member.address().equals(other.address()));
+                            .noneMatch(member ->
+                                    member.id().equals(other.id())
+                                            || member.address().equals(other.address()));
             if (free) {
                 all.add(other);
             }

@@ -389,10 +389,8 @@ final class Leader implements Role {
         replication.heartbeat(effects);
         replication
                 .mostUpToDate()
-                .ifPresent(
-                        successor ->
-                                new RaftMessage.TimeoutNow(node.term(), false)
-                                        .sendTo(successor, effects));
+                .ifPresent(successor ->
+                        new RaftMessage.TimeoutNow(node.term(), false).sendTo(successor, effects));
         node.stepDown(why, effects);
     }
 

@@ -56,10 +56,7 @@ final class LeasedReads {
     private long promisedSequence() {
         return node.configuration()
                 .quorum()
-                .reached(
-                        id ->
-                                id.equals(node.self())
-                                        ? Long.MAX_VALUE
-                                        : replication.promisedSequence(id));
+                .reached(id ->
+                        id.equals(node.self()) ? Long.MAX_VALUE : replication.promisedSequence(id));
     }
 }

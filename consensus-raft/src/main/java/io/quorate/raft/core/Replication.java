@@ -50,13 +50,12 @@ final class Replication {
         configuration
                 .membership()
                 .members()
-                .forEach(
-                        member -> {
-                            NodeId id = member.id();
-                            if (!id.equals(node.self()) && !peers.containsKey(id)) {
-                                peers.put(id, newSession(log.lastIndex() + 1));
-                            }
-                        });
+                .forEach(member -> {
+                    NodeId id = member.id();
+                    if (!id.equals(node.self()) && !peers.containsKey(id)) {
+                        peers.put(id, newSession(log.lastIndex() + 1));
+                    }
+                });
     }
 
     private Progress newSession(long nextIndex) {
@@ -115,11 +114,10 @@ final class Replication {
     boolean isUnfitToLead(NodeId peer) {
         return priority(peer) == 0
                 && peers.keySet().stream()
-                        .anyMatch(
-                                other ->
-                                        node.configuration().isVoter(other)
-                                                && priority(other) != 0
-                                                && isInContact(other));
+                        .anyMatch(other ->
+                                node.configuration().isVoter(other)
+                                        && priority(other) != 0
+                                        && isInContact(other));
     }
 
     /** The sequence number of the next message. */

@@ -37,10 +37,8 @@ class RaftLogFormatTest {
 
     @Test
     void aSnapshotThatEndsBeforeTheLogIsRefused() {
-        assertThatThrownBy(
-                        () ->
-                                format.compact(
-                                        List.of(VOTE, Records.beginning(2, 1)), snapshot(1, 1)))
+        assertThatThrownBy(() ->
+                        format.compact(List.of(VOTE, Records.beginning(2, 1)), snapshot(1, 1)))
                 .hasMessageContaining("begins after 2");
     }
 

@@ -131,15 +131,14 @@ public final class AdmissionQueue<T> {
         } catch (RuntimeException e) {
             begun = CompletableFuture.failedStage(e);
         }
-        begun.whenComplete(
-                (value, failure) -> {
-                    onEnded(attempt, wasApplied.test(value, failure));
-                    if (failure == null) {
-                        attempt.result.complete(value);
-                    } else {
-                        attempt.result.completeExceptionally(failure);
-                    }
-                });
+        begun.whenComplete((value, failure) -> {
+            onEnded(attempt, wasApplied.test(value, failure));
+            if (failure == null) {
+                attempt.result.complete(value);
+            } else {
+                attempt.result.completeExceptionally(failure);
+            }
+        });
     }
 
     private void onEnded(Attempt attempt, boolean hasSucceeded) {

@@ -100,12 +100,11 @@ public final class SalvageReplay {
         long decided = state.lastApplied();
         survivors
                 .replay(state)
-                .ifPresent(
-                        position ->
-                                warnings.accept(
-                                        "the write at position "
-                                                + position
-                                                + " is damaged; it and all later ones are left out"));
+                .ifPresent(position ->
+                        warnings.accept(
+                                "the write at position "
+                                        + position
+                                        + " is damaged; it and all later ones are left out"));
         if (state.lastApplied() == 0) {
             throw new IllegalStateException("no node on this machine has any data left");
         }

@@ -84,16 +84,15 @@ public final class SurvivingLogs implements AutoCloseable {
 
     /** Refuses the logs of an application's replicas whose states have diverged. */
     public void requireNoDivergence() {
-        logs.forEach(
-                (node, log) -> {
-                    if (DivergenceMark.in(log.storage(), group).read().isPresent()) {
-                        throw new IllegalStateException(
-                                "the state of node "
-                                        + node
-                                        + " has diverged from the group's; move its folder away, or"
-                                        + " leave it out");
-                    }
-                });
+        logs.forEach((node, log) -> {
+            if (DivergenceMark.in(log.storage(), group).read().isPresent()) {
+                throw new IllegalStateException(
+                        "the state of node "
+                                + node
+                                + " has diverged from the group's; move its folder away, or"
+                                + " leave it out");
+            }
+        });
     }
 
     /** The storages to recover from: all but those of nodes that have lost their data. */
@@ -101,10 +100,8 @@ public final class SurvivingLogs implements AutoCloseable {
         Survivors survivors = new Survivors(logs, group, ANY_MEMBERS, engines);
         logs.keySet().stream()
                 .filter(node -> isLeftOut(node, survivors))
-                .forEach(
-                        node ->
-                                warnings.accept(
-                                        "node " + node + " is left out: it has lost its data"));
+                .forEach(node ->
+                        warnings.accept("node " + node + " is left out: it has lost its data"));
         return survivors;
     }
 

@@ -131,16 +131,12 @@ public final class CallerService {
     }
 
     public CompletionStage<Positioned<EncodedResult>> submit(String user, CallerCommand call) {
-        return answer(
-                () -> {
-                    sessions.callers().check(call);
-                    return decode("command", call.command(), this::accept)
-                            .thenCompose(version -> sessions.callers().submit(user, call, version))
-                            .thenApply(
-                                    done ->
-                                            new Positioned<>(
-                                                    resultOf(done.value()), done.position()));
-                });
+        return answer(() -> {
+            sessions.callers().check(call);
+            return decode("command", call.command(), this::accept)
+                    .thenCompose(version -> sessions.callers().submit(user, call, version))
+                    .thenApply(done -> new Positioned<>(resultOf(done.value()), done.position()));
+        });
     }
 
     /** Lets the state machine check a command, and returns the version that it requires. */
@@ -186,11 +182,9 @@ public final class CallerService {
             String name,
             Bytes argument,
             Function<Supplier<EncodedResult>, CompletionStage<T>> read) {
-        return answer(
-                () ->
-                        bind(name, argument)
-                                .thenCompose(
-                                        query -> sessions.callers().read(() -> read.apply(query))));
+        return answer(() ->
+                bind(name, argument)
+                        .thenCompose(query -> sessions.callers().read(() -> read.apply(query))));
     }
 
     private CompletionStage<Supplier<EncodedResult>> bind(String name, Bytes argument) {
@@ -238,14 +232,13 @@ public final class CallerService {
         CompletableFuture<T> result = new CompletableFuture<>();
         try {
             call.get()
-                    .whenComplete(
-                            (value, failure) -> {
-                                if (failure == null) {
-                                    result.complete(value);
-                                } else {
-                                    result.completeExceptionally(failureOf(failure));
-                                }
-                            });
+                    .whenComplete((value, failure) -> {
+                        if (failure == null) {
+                            result.complete(value);
+                        } else {
+                            result.completeExceptionally(failureOf(failure));
+                        }
+                    });
         } catch (RuntimeException e) {
             result.completeExceptionally(failureOf(e));
         }
@@ -267,13 +260,12 @@ public final class CallerService {
         }
         Optional<ConsensusError> stop = sessions.stopReason().or(() -> engine.status().failure());
         return stop.map(why -> CallerFailure.refused(CallerFailure.Code.UNAVAILABLE, why.message()))
-                .orElseGet(
-                        () ->
-                                new CallerFailure(
-                                        CallerFailure.Code.INVALID,
-                                        String.valueOf(failure.getMessage()),
-                                        failure.error(),
-                                        false));
+                .orElseGet(() ->
+                        new CallerFailure(
+                                CallerFailure.Code.INVALID,
+                                String.valueOf(failure.getMessage()),
+                                failure.error(),
+                                false));
     }
 
     private static ConsensusException invalid(String problem) {

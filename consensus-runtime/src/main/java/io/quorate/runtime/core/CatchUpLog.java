@@ -131,10 +131,9 @@ public final class CatchUpLog {
         if (!peers.isEmpty()) {
             ended |=
                     peers.values()
-                            .removeIf(
-                                    peer ->
-                                            !peer.isTransferring
-                                                    && nowTick - peer.contactTick > silentTicks);
+                            .removeIf(peer ->
+                                    !peer.isTransferring
+                                            && nowTick - peer.contactTick > silentTicks);
         }
         return ended;
     }

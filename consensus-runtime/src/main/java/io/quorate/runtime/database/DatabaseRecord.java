@@ -135,19 +135,18 @@ public final class DatabaseRecord {
     private void store(Optional<Origin> begun) {
         storage.putNote(
                 key,
-                Fields.write(
-                        out -> {
-                            out.writeByte(VERSION);
-                            out.writeInt(marks.size());
-                            for (Bytes mark : marks) {
-                                Fields.bytes(out, mark);
-                            }
-                            out.writeLong(markedFrom);
-                            out.writeLong(restoredAt);
-                            Fields.bytes(out, restoredMark);
-                            out.writeLong(restoringAt);
-                            Origin.write(out, begun);
-                        }));
+                Fields.write(out -> {
+                    out.writeByte(VERSION);
+                    out.writeInt(marks.size());
+                    for (Bytes mark : marks) {
+                        Fields.bytes(out, mark);
+                    }
+                    out.writeLong(markedFrom);
+                    out.writeLong(restoredAt);
+                    Fields.bytes(out, restoredMark);
+                    out.writeLong(restoringAt);
+                    Origin.write(out, begun);
+                }));
     }
 
     private DatabaseRecord read(DataInputStream in) throws IOException {

@@ -156,12 +156,8 @@ final class FounderCheck {
     private static String describe(Map<NodeId, Answer> answers, Predicate<Answer> which) {
         return answers.entrySet().stream()
                 .filter(each -> which.test(each.getValue()))
-                .map(
-                        each ->
-                                "node "
-                                        + each.getKey()
-                                        + " has "
-                                        + each.getValue().origin().orElseThrow())
+                .map(each ->
+                        "node " + each.getKey() + " has " + each.getValue().origin().orElseThrow())
                 .collect(Collectors.joining(", and "));
     }
 

@@ -188,13 +188,12 @@ public final class GroupDatabase {
 
         @Override
         public CompletionStage<Void> confirm() {
-            return started.thenCompose(
-                    engine ->
-                            markSupport(engine)
-                                    .askAsFounder()
-                                    .thenAcceptBoth(
-                                            Objects.requireNonNull(founders).confirm(),
-                                            (asked, confirmed) -> {}));
+            return started.thenCompose(engine ->
+                    markSupport(engine)
+                            .askAsFounder()
+                            .thenAcceptBoth(
+                                    Objects.requireNonNull(founders).confirm(),
+                                    (asked, confirmed) -> {}));
         }
 
         @Override

@@ -15,12 +15,11 @@ record GroupMark(String cluster, int group, String history) {
     static final Bytes KEY = Bytes.wrap(new byte[] {'g'});
 
     Bytes encode() {
-        return Fields.write(
-                out -> {
-                    out.writeUTF(cluster);
-                    out.writeInt(group);
-                    out.writeUTF(history);
-                });
+        return Fields.write(out -> {
+            out.writeUTF(cluster);
+            out.writeInt(group);
+            out.writeUTF(history);
+        });
     }
 
     /** Describes a stored mark for people. */

@@ -23,23 +23,21 @@ record MarkSupport(Ownership ownership, OriginCalls calls, ConsensusEngine engin
 
     void start() {
         if (!ownership.mayMark()) {
-            engine.addListener(
-                    event -> {
-                        if (event.kind() == EngineEvent.Kind.LEADER_CHANGED) {
-                            ask();
-                        }
-                    });
+            engine.addListener(event -> {
+                if (event.kind() == EngineEvent.Kind.LEADER_CHANGED) {
+                    ask();
+                }
+            });
             poll();
             // An earlier release that rebuilds the database from its snapshot must find the mark
             // too.
             ownership
                     .firstMark()
-                    .thenAccept(
-                            position -> {
-                                if (position > 1) {
-                                    lanes.loop(engine::snapshot);
-                                }
-                            });
+                    .thenAccept(position -> {
+                        if (position > 1) {
+                            lanes.loop(engine::snapshot);
+                        }
+                    });
         }
     }
 
@@ -65,12 +63,11 @@ record MarkSupport(Ownership ownership, OriginCalls calls, ConsensusEngine engin
         }
         List<NodeId> members = members();
         calls.ask(members, PERIOD)
-                .thenAccept(
-                        answers -> {
-                            if (answers.size() == members.size()) {
-                                allowUnlessOld(answers);
-                            }
-                        });
+                .thenAccept(answers -> {
+                    if (answers.size() == members.size()) {
+                        allowUnlessOld(answers);
+                    }
+                });
     }
 
     private List<NodeId> members() {

@@ -31,11 +31,10 @@ record OriginCalls(PeerCalls calls) {
         private static final Answer OF_OLD_RELEASE = new Answer(Optional.empty(), false, true);
 
         private Bytes encode() {
-            return Fields.write(
-                    out -> {
-                        Origin.write(out, origin);
-                        out.writeBoolean(hasBegun);
-                    });
+            return Fields.write(out -> {
+                Origin.write(out, origin);
+                out.writeBoolean(hasBegun);
+            });
         }
 
         private static Answer decode(Bytes bytes) {
@@ -60,14 +59,12 @@ record OriginCalls(PeerCalls calls) {
     private CompletableFuture<Bytes> ask(
             NodeId peer, Duration timeout, Map<NodeId, Answer> answers) {
         return calls.call(peer, TOPIC, Bytes.EMPTY, timeout)
-                .whenComplete(
-                        (bytes, failure) -> {
-                            if (failure == null) {
-                                answers.put(peer, Answer.decode(bytes));
-                            } else if (PeerCalls.errorOf(failure)
-                                    instanceof ConsensusError.Invalid) {
-                                answers.put(peer, Answer.OF_OLD_RELEASE);
-                            }
-                        });
+                .whenComplete((bytes, failure) -> {
+                    if (failure == null) {
+                        answers.put(peer, Answer.decode(bytes));
+                    } else if (PeerCalls.errorOf(failure) instanceof ConsensusError.Invalid) {
+                        answers.put(peer, Answer.OF_OLD_RELEASE);
+                    }
+                });
     }
 }

@@ -43,10 +43,9 @@ record DifferingTables(PeerCalls calls) {
         }
         List<CompletableFuture<Map<String, String>>> answers =
                 comparison.members().stream()
-                        .filter(
-                                member ->
-                                        !member.digest().isEmpty()
-                                                && member.verdict() != Verdict.NOT_COMPARED)
+                        .filter(member ->
+                                !member.digest().isEmpty()
+                                        && member.verdict() != Verdict.NOT_COMPARED)
                         .map(this::ask)
                         .toList();
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
@@ -73,13 +72,12 @@ record DifferingTables(PeerCalls calls) {
                         .flatMap(answer -> answer.keySet().stream())
                         .distinct()
                         .sorted()
-                        .filter(
-                                name ->
-                                        known.stream()
-                                                        .map(each -> each.getOrDefault(name, ""))
-                                                        .distinct()
-                                                        .count()
-                                                > 1)
+                        .filter(name ->
+                                known.stream()
+                                                .map(each -> each.getOrDefault(name, ""))
+                                                .distinct()
+                                                .count()
+                                        > 1)
                         .toList();
         return String.join(", ", names.subList(0, Math.min(NAMES_MAX, names.size())))
                 + (names.size() > NAMES_MAX ? " and others" : "");
@@ -89,15 +87,14 @@ record DifferingTables(PeerCalls calls) {
         return new StateComparison(
                 comparison.position(),
                 comparison.members().stream()
-                        .map(
-                                member ->
-                                        isNewDifference(member)
-                                                ? new Result(
-                                                        member.node(),
-                                                        member.verdict(),
-                                                        member.digest(),
-                                                        member.detail() + ", in " + names)
-                                                : member)
+                        .map(member ->
+                                isNewDifference(member)
+                                        ? new Result(
+                                                member.node(),
+                                                member.verdict(),
+                                                member.digest(),
+                                                member.detail() + ", in " + names)
+                                        : member)
                         .toList());
     }
 }

@@ -35,12 +35,11 @@ final class DigestMessages {
     private DigestMessages() {}
 
     static Bytes encode(OperationProgress progress) {
-        return Fields.write(
-                out -> {
-                    Fields.bytes(out, Bytes.utf8(progress.step()));
-                    out.writeLong(progress.bytes());
-                    out.writeLong(progress.ticks());
-                });
+        return Fields.write(out -> {
+            Fields.bytes(out, Bytes.utf8(progress.step()));
+            out.writeLong(progress.bytes());
+            out.writeLong(progress.ticks());
+        });
     }
 
     static OperationProgress decodeProgress(Bytes bytes) {
@@ -63,13 +62,12 @@ final class DigestMessages {
      */
     record Request(long round, long position, boolean withState, long compared) {
         Bytes encode() {
-            return Fields.write(
-                    out -> {
-                        out.writeLong(round);
-                        out.writeLong(position);
-                        out.writeBoolean(withState);
-                        out.writeLong(compared);
-                    });
+            return Fields.write(out -> {
+                out.writeLong(round);
+                out.writeLong(position);
+                out.writeBoolean(withState);
+                out.writeLong(compared);
+            });
         }
 
         static Request decode(Bytes bytes) {
@@ -104,14 +102,13 @@ final class DigestMessages {
         }
 
         Bytes encode() {
-            return Fields.write(
-                    out -> {
-                        out.writeUTF(stage.name());
-                        out.writeLong(position);
-                        if (sample.isPresent()) {
-                            write(sample.get(), out);
-                        }
-                    });
+            return Fields.write(out -> {
+                out.writeUTF(stage.name());
+                out.writeLong(position);
+                if (sample.isPresent()) {
+                    write(sample.get(), out);
+                }
+            });
         }
 
         static Answer decode(Bytes bytes) {
@@ -132,18 +129,17 @@ final class DigestMessages {
     /** Tells the members what a round has found. */
     record Report(long round, StateComparison comparison) {
         Bytes encode() {
-            return Fields.write(
-                    out -> {
-                        out.writeLong(round);
-                        out.writeLong(comparison.position());
-                        out.writeInt(comparison.members().size());
-                        for (StateComparison.Result member : comparison.members()) {
-                            out.writeInt(member.node().value());
-                            out.writeUTF(member.verdict().name());
-                            Fields.bytes(out, member.digest());
-                            Fields.bytes(out, Bytes.utf8(member.detail()));
-                        }
-                    });
+            return Fields.write(out -> {
+                out.writeLong(round);
+                out.writeLong(comparison.position());
+                out.writeInt(comparison.members().size());
+                for (StateComparison.Result member : comparison.members()) {
+                    out.writeInt(member.node().value());
+                    out.writeUTF(member.verdict().name());
+                    Fields.bytes(out, member.digest());
+                    Fields.bytes(out, Bytes.utf8(member.detail()));
+                }
+            });
         }
 
         static Report decode(Bytes bytes) {

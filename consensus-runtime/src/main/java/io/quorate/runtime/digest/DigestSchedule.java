@@ -150,13 +150,12 @@ final class DigestSchedule implements ObservedStateMachine.Listener {
         } else {
             comparisons
                     .compareRejections()
-                    .whenComplete(
-                            (differ, failure) -> {
-                                if (failure == null && differ) {
-                                    hurry();
-                                }
-                                watchRejections();
-                            });
+                    .whenComplete((differ, failure) -> {
+                        if (failure == null && differ) {
+                            hurry();
+                        }
+                        watchRejections();
+                    });
         }
     }
 

@@ -177,11 +177,10 @@ public final class Digests implements AutoCloseable {
 
     /** Compares all members, at a position that is not before that of any of their states now. */
     public CompletionStage<StateComparison> compare() {
-        return onLoop(
-                () ->
-                        comparisons.isRunning()
-                                ? rounds.furthest(members()).thenCompose(this::join)
-                                : comparisons.request(earlier -> false));
+        return onLoop(() ->
+                comparisons.isRunning()
+                        ? rounds.furthest(members()).thenCompose(this::join)
+                        : comparisons.request(earlier -> false));
     }
 
     /**
@@ -206,13 +205,9 @@ public final class Digests implements AutoCloseable {
         return reader.progress()
                 .map(own -> Progress.behind(own, Progress.WAITS_FOR_THREAD, ticksOf(snapshot)))
                 .or(() -> snapshot)
-                .orElseGet(
-                        () ->
-                                new OperationProgress(
-                                        OperationProgress.Kind.DIGEST,
-                                        Progress.WAITS_FOR_STATE,
-                                        0,
-                                        0));
+                .orElseGet(() ->
+                        new OperationProgress(
+                                OperationProgress.Kind.DIGEST, Progress.WAITS_FOR_STATE, 0, 0));
     }
 
     /** Lets a snapshot that waits for a lane advance with the hashing of this replica's state. */
@@ -243,14 +238,13 @@ public final class Digests implements AutoCloseable {
         CompletableFuture<T> result = results.add(new CompletableFuture<>());
         CompletableFuture.completedFuture(work)
                 .thenComposeAsync(Supplier::get, group.lanes::loop)
-                .whenComplete(
-                        (value, failure) -> {
-                            if (failure == null) {
-                                result.complete(value);
-                            } else {
-                                result.completeExceptionally(failure);
-                            }
-                        });
+                .whenComplete((value, failure) -> {
+                    if (failure == null) {
+                        result.complete(value);
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
+                });
         return result;
     }
 
@@ -285,13 +279,12 @@ public final class Digests implements AutoCloseable {
         Bytes report = new Report(outcome.request().round(), comparison).encode();
         return CompletableFuture.allOf(
                         answering.stream()
-                                .map(
-                                        member ->
-                                                group.calls.call(
-                                                        member,
-                                                        DigestMessages.REPORT,
-                                                        report,
-                                                        Round.CALL_TIMEOUT))
+                                .map(member ->
+                                        group.calls.call(
+                                                member,
+                                                DigestMessages.REPORT,
+                                                report,
+                                                Round.CALL_TIMEOUT))
                                 .toArray(CompletableFuture<?>[]::new))
                 .handle((done, lost) -> Verdicts.forCaller(comparison));
     }
@@ -370,14 +363,13 @@ public final class Digests implements AutoCloseable {
         @Override
         public CompletionStage<Boolean> compareRejections() {
             return rounds.ofRejections(members())
-                    .thenApply(
-                            outcome -> {
-                                boolean differ = verdicts(outcome).doRejectionsDiffer();
-                                if (!differ) {
-                                    rounds.onCompared(outcome.request().position());
-                                }
-                                return differ;
-                            });
+                    .thenApply(outcome -> {
+                        boolean differ = verdicts(outcome).doRejectionsDiffer();
+                        if (!differ) {
+                            rounds.onCompared(outcome.request().position());
+                        }
+                        return differ;
+                    });
         }
 
         @Override

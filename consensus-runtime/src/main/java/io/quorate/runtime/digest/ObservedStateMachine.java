@@ -99,11 +99,10 @@ final class ObservedStateMachine implements StateMachine {
         isBroken = true;
         CountedStream counted = new CountedStream(in);
         long bytes =
-                spools.during(
-                        () -> {
-                            pausing.restore(position, counted);
-                            return counted.bytes;
-                        });
+                spools.during(() -> {
+                    pausing.restore(position, counted);
+                    return counted.bytes;
+                });
         samples.onRestored(position);
         reader.onRestored(bytes);
         changed();

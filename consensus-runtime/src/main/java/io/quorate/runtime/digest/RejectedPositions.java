@@ -20,13 +20,12 @@ record RejectedPositions(long since, SortedMap<Long, Long> words) {
     /** Only the positions above {@code after}, up to {@code last}. */
     RejectedPositions within(long after, long last) {
         SortedMap<Long, Long> kept = new TreeMap<>();
-        words.forEach(
-                (index, word) -> {
-                    long bits = word & bitsUpTo(index, last) & ~bitsUpTo(index, after);
-                    if (bits != 0) {
-                        kept.put(index, bits);
-                    }
-                });
+        words.forEach((index, word) -> {
+            long bits = word & bitsUpTo(index, last) & ~bitsUpTo(index, after);
+            if (bits != 0) {
+                kept.put(index, bits);
+            }
+        });
         return new RejectedPositions(Math.max(since, after), kept);
     }
 

@@ -207,14 +207,13 @@ final class Samples implements DigestPositions {
         CompletableFuture<Reading> shared = new CompletableFuture<>();
         if (reader.isFree() && claim(reached, shared)) {
             reader.read()
-                    .whenComplete(
-                            (reading, cancelled) -> {
-                                if (cancelled == null) {
-                                    shared.complete(reading);
-                                } else {
-                                    shared.cancel(false);
-                                }
-                            });
+                    .whenComplete((reading, cancelled) -> {
+                        if (cancelled == null) {
+                            shared.complete(reading);
+                        } else {
+                            shared.cancel(false);
+                        }
+                    });
         }
     }
 

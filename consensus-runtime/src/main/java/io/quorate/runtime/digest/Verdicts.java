@@ -61,11 +61,10 @@ final class Verdicts {
                         .mapToLong(each -> each.rejected().since())
                         .max()
                         .orElse(0);
-        samples.forEach(
-                (node, sample) -> {
-                    rejected.put(node, sample.rejected().within(since, position));
-                    sample.state().ifPresent(state -> states.put(node, stateOf(sample, state)));
-                });
+        samples.forEach((node, sample) -> {
+            rejected.put(node, sample.rejected().within(since, position));
+            sample.state().ifPresent(state -> states.put(node, stateOf(sample, state)));
+        });
     }
 
     private static State stateOf(Sample sample, Fingerprint state) {

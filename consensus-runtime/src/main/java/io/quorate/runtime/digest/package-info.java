@@ -7,7 +7,8 @@
  * <ul>
  *   <li>Comparing in rounds: {@code DigestSchedule} decides when, {@code Rounds} finds a position,
  *       and a {@code Round} asks each member's {@code Samples} for its {@code Sample}. {@code
- *       Verdicts} decides what counts as proof, and {@code Findings} keeps the members that differ. {@code DifferingTables} finds out where.
+ *       Verdicts} decides what counts as proof, and {@code Findings} keeps the members that differ.
+ *       {@code DifferingTables} finds out where.
  *   <li>Comparing at fixed positions: {@link IntervalDigests}, {@code DigestTally}; at a given one:
  *       {@link RequestedDigests}.
  *   <li>Reading a state: {@link DigestedStateMachine} pauses at the {@link DigestPositions}, and

@@ -24,14 +24,13 @@ record ChangeNote(
     }
 
     Bytes encode() {
-        return Fields.write(
-                out -> {
-                    out.writeByte(step);
-                    out.writeUTF(target);
-                    out.writeInt(portOffset);
-                    Fields.nodes(out, missedAtMain);
-                    Fields.nodes(out, missedAtSecond);
-                });
+        return Fields.write(out -> {
+            out.writeByte(step);
+            out.writeUTF(target);
+            out.writeInt(portOffset);
+            Fields.nodes(out, missedAtMain);
+            Fields.nodes(out, missedAtSecond);
+        });
     }
 
     /**

@@ -100,12 +100,11 @@ final class ChangeReport {
         return notes.entrySet().stream()
                 .filter(other -> !other.getValue().isOfSameChange(own))
                 .findFirst()
-                .map(
-                        other ->
-                                "give all nodes the same change: %s, but %s"
-                                        .formatted(
-                                                describe(self, own),
-                                                describe(other.getKey(), other.getValue())));
+                .map(other ->
+                        "give all nodes the same change: %s, but %s"
+                                .formatted(
+                                        describe(self, own),
+                                        describe(other.getKey(), other.getValue())));
     }
 
     private static String describe(NodeId node, ChangeNote note) {
@@ -145,10 +144,8 @@ final class ChangeReport {
     /** Prefers a link of this node, whose problem it knows. */
     private Optional<String> missedLink() {
         return Stream.concat(Stream.of(self), notes.keySet().stream())
-                .flatMap(
-                        from ->
-                                missedBy(from, lowest + 1).stream()
-                                        .map(to -> describeLink(from, to)))
+                .flatMap(from ->
+                        missedBy(from, lowest + 1).stream().map(to -> describeLink(from, to)))
                 .findFirst();
     }
 

@@ -142,12 +142,11 @@ public final class DualTransportProvider implements TransportProvider {
                         context.limits(),
                         secondSettings,
                         context.names());
-        return OpenParts.open(
-                parts ->
-                        new DualTransport(
-                                parts.add(main.create(context)),
-                                parts.add(second.create(atSecondPort)),
-                                context.handshake(),
-                                change));
+        return OpenParts.open(parts ->
+                new DualTransport(
+                        parts.add(main.create(context)),
+                        parts.add(second.create(atSecondPort)),
+                        context.handshake(),
+                        change));
     }
 }

@@ -62,15 +62,12 @@ final class Routes {
         Map<NodeId, PeerLink> atSecond = linksByPeer(second);
         Set<NodeId> peers = atMain.stream().map(PeerLink::peer).collect(Collectors.toSet());
         routes.entrySet()
-                .removeIf(
-                        each ->
-                                !peers.contains(each.getKey())
-                                        && each.getValue().isOlderThan(look));
+                .removeIf(each ->
+                        !peers.contains(each.getKey()) && each.getValue().isOlderThan(look));
         return atMain.stream()
-                .map(
-                        link ->
-                                routes.computeIfAbsent(link.peer(), peer -> new Route(main, second))
-                                        .follow(look, link, atSecond.get(link.peer())))
+                .map(link ->
+                        routes.computeIfAbsent(link.peer(), peer -> new Route(main, second))
+                                .follow(look, link, atSecond.get(link.peer())))
                 .toList();
     }
 }

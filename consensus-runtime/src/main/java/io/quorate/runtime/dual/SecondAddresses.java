@@ -31,13 +31,12 @@ public record SecondAddresses(int portOffset) {
     List<Member> of(List<Member> members) {
         return members.stream()
                 .filter(member -> problem(member.address()).isEmpty())
-                .map(
-                        member ->
-                                new Member(
-                                        member.id(),
-                                        of(member.address()),
-                                        member.clientAddress(),
-                                        member.role()))
+                .map(member ->
+                        new Member(
+                                member.id(),
+                                of(member.address()),
+                                member.clientAddress(),
+                                member.role()))
                 .toList();
     }
 

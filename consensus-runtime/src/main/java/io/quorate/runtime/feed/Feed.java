@@ -149,11 +149,10 @@ public final class Feed implements ReplicaPositions.Listener {
 
     private void wakeReaders() {
         if (!subscriptions.isEmpty() && !isWakeQueued.getAndSet(true)) {
-            waker.execute(
-                    () -> {
-                        isWakeQueued.set(false);
-                        tellAll(FeedSubscription::onNews);
-                    });
+            waker.execute(() -> {
+                isWakeQueued.set(false);
+                tellAll(FeedSubscription::onNews);
+            });
         }
     }
 

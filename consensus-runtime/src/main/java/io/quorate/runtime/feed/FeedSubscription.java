@@ -56,23 +56,20 @@ final class FeedSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes>>
     private void checkHistory(FeedPlace after, boolean isKept) {
         positions
                 .await(new Position(after.position().history(), 0))
-                .thenAccept(
-                        result -> {
-                            if (!(result instanceof ReadResult.Refused refused)) {
-                                if (isKept) {
-                                    place = Entry.at(after);
-                                    wake();
-                                } else {
-                                    end(
-                                            new PlaceGoneException(
-                                                    after, ring.floor().place(positions::at)));
-                                }
-                            } else if (!(refused.error() instanceof ConsensusError.Timeout)) {
-                                end(refused.error().asException());
-                            } else if (!hasEnded()) {
-                                checkHistory(after, isKept);
-                            }
-                        });
+                .thenAccept(result -> {
+                    if (!(result instanceof ReadResult.Refused refused)) {
+                        if (isKept) {
+                            place = Entry.at(after);
+                            wake();
+                        } else {
+                            end(new PlaceGoneException(after, ring.floor().place(positions::at)));
+                        }
+                    } else if (!(refused.error() instanceof ConsensusError.Timeout)) {
+                        end(refused.error().asException());
+                    } else if (!hasEnded()) {
+                        checkHistory(after, isKept);
+                    }
+                });
     }
 
     @Override

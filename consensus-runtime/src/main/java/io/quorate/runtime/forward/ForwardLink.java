@@ -123,14 +123,13 @@ public final class ForwardLink {
     public void listen(Receiver receiver) {
         transport.listen(
                 route.number(),
-                EnvelopeListener.prompt(
-                        (channel, envelope) -> {
-                            if (envelope.cluster().equals(route.cluster())
-                                    && envelope.to().equals(route.self())
-                                    && envelope.kind() < KINDS.size()) {
-                                Burst.run(() -> deliver(envelope, receiver));
-                            }
-                        }));
+                EnvelopeListener.prompt((channel, envelope) -> {
+                    if (envelope.cluster().equals(route.cluster())
+                            && envelope.to().equals(route.self())
+                            && envelope.kind() < KINDS.size()) {
+                        Burst.run(() -> deliver(envelope, receiver));
+                    }
+                }));
     }
 
     private static void deliver(Envelope envelope, Receiver receiver) {

@@ -294,20 +294,13 @@ public final class ForwardedCalls implements AutoCloseable {
 
     private void probeLate(Outgoing peer, long now, List<Runnable> actions) {
         long waitNanos = PROBE_NANOS + 2 * link.roundTripNanos(peer.to);
-        peer.open.forEach(
-                (number, call) -> {
-                    if (now - call.sentNanos >= waitNanos << call.probes) {
-                        call.probes++;
-                        Run probe = Run.of(host.boot(), number, Bytes.EMPTY);
-                        actions.add(
-                                () ->
-                                        link.send(
-                                                call.channel,
-                                                peer.to,
-                                                ForwardLink.Kind.PROBE,
-                                                probe));
-                    }
-                });
+        peer.open.forEach((number, call) -> {
+            if (now - call.sentNanos >= waitNanos << call.probes) {
+                call.probes++;
+                Run probe = Run.of(host.boot(), number, Bytes.EMPTY);
+                actions.add(() -> link.send(call.channel, peer.to, ForwardLink.Kind.PROBE, probe));
+            }
+        });
     }
 
     private void failAll(Outgoing peer, String reason, List<Runnable> actions) {

@@ -268,9 +268,8 @@ final class ChangeRequests {
                 .active()
                 .engine()
                 .propose(seal.encode())
-                .whenComplete(
-                        (result, failure) ->
-                                loop.execute(() -> onCloseResult(request, result, passed.outcome)));
+                .whenComplete((result, failure) ->
+                        loop.execute(() -> onCloseResult(request, result, passed.outcome)));
     }
 
     private String describeConflict() {

@@ -83,35 +83,34 @@ sealed interface ControlMessage {
     }
 
     default Bytes encode() {
-        return Fields.write(
-                out -> {
-                    if (this instanceof PrecheckRequest request) {
-                        out.writeLong(request.id);
-                        out.writeInt(request.generation);
-                        out.writeUTF(request.engine);
-                        out.writeInt(request.protocolVersion);
-                        Fields.settings(out, request.settings);
-                        out.writeLong(request.members.version());
-                        Fields.members(out, request.members.members());
-                        Fields.bytes(out, request.beginning);
-                    } else if (this instanceof PrecheckResponse response) {
-                        out.writeLong(response.id);
-                        out.writeUTF(response.problem);
-                        out.writeBoolean(response.temporary);
-                    } else if (this instanceof GenerationRequest query) {
-                        out.writeInt(query.generation);
-                    } else if (this instanceof GenerationReport report) {
-                        report.generation.writeTo(out);
-                        Fields.snapshot(out, Optional.ofNullable(report.snapshot));
-                    } else if (this instanceof Fetch fetch) {
-                        out.writeLong(fetch.position);
-                        out.writeLong(fetch.offset);
-                    } else if (this instanceof Chunk chunk) {
-                        out.writeLong(chunk.position);
-                        out.writeLong(chunk.offset);
-                        Fields.bytes(out, chunk.bytes);
-                    }
-                });
+        return Fields.write(out -> {
+            if (this instanceof PrecheckRequest request) {
+                out.writeLong(request.id);
+                out.writeInt(request.generation);
+                out.writeUTF(request.engine);
+                out.writeInt(request.protocolVersion);
+                Fields.settings(out, request.settings);
+                out.writeLong(request.members.version());
+                Fields.members(out, request.members.members());
+                Fields.bytes(out, request.beginning);
+            } else if (this instanceof PrecheckResponse response) {
+                out.writeLong(response.id);
+                out.writeUTF(response.problem);
+                out.writeBoolean(response.temporary);
+            } else if (this instanceof GenerationRequest query) {
+                out.writeInt(query.generation);
+            } else if (this instanceof GenerationReport report) {
+                report.generation.writeTo(out);
+                Fields.snapshot(out, Optional.ofNullable(report.snapshot));
+            } else if (this instanceof Fetch fetch) {
+                out.writeLong(fetch.position);
+                out.writeLong(fetch.offset);
+            } else if (this instanceof Chunk chunk) {
+                out.writeLong(chunk.position);
+                out.writeLong(chunk.offset);
+                Fields.bytes(out, chunk.bytes);
+            }
+        });
     }
 
     /**

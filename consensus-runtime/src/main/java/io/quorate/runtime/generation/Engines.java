@@ -115,12 +115,11 @@ public final class Engines {
      */
     public EngineProvider needed(String name) {
         return find(name)
-                .orElseThrow(
-                        () ->
-                                new ConsensusError.Invalid(
-                                                "the group's data need engine '"
-                                                        + name
-                                                        + "', and this node does not have it; add its jar to the class path")
-                                        .asException());
+                .orElseThrow(() ->
+                        new ConsensusError.Invalid(
+                                        "the group's data need engine '"
+                                                + name
+                                                + "', and this node does not have it; add its jar to the class path")
+                                .asException());
     }
 }

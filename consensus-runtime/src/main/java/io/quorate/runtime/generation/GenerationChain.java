@@ -59,10 +59,8 @@ record GenerationChain(Generation current, List<Generation> earlier) {
         return all().stream()
                 .filter(replayed::isSameAs)
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                Invariant.violation(
-                                        replayed + " differs from the generation in " + this));
+                .orElseThrow(() ->
+                        Invariant.violation(replayed + " differs from the generation in " + this));
     }
 
     /**
@@ -113,15 +111,14 @@ record GenerationChain(Generation current, List<Generation> earlier) {
     }
 
     Bytes encode() {
-        return Fields.write(
-                out -> {
-                    out.writeByte(VERSION);
-                    current.writeTo(out);
-                    out.writeInt(earlier.size());
-                    for (Generation generation : earlier) {
-                        generation.writeTo(out);
-                    }
-                });
+        return Fields.write(out -> {
+            out.writeByte(VERSION);
+            current.writeTo(out);
+            out.writeInt(earlier.size());
+            for (Generation generation : earlier) {
+                generation.writeTo(out);
+            }
+        });
     }
 
     private static GenerationChain decode(Bytes stored) {

@@ -104,13 +104,12 @@ record GenerationFactory(
                                 1,
                                 request.members(),
                                 settings(request.engine(), request.settings()));
-        return Fields.write(
-                out -> {
-                    Fields.bytes(out, beginning.snapshotHeader());
-                    for (Bytes record : beginning.records()) {
-                        Fields.bytes(out, record);
-                    }
-                });
+        return Fields.write(out -> {
+            Fields.bytes(out, beginning.snapshotHeader());
+            for (Bytes record : beginning.records()) {
+                Fields.bytes(out, record);
+            }
+        });
     }
 
     /**

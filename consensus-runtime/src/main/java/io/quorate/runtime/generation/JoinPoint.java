@@ -80,11 +80,10 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
         // before.
         return noOp.get()
                 .thenApply(JoinPoint::decidedPosition)
-                .thenCompose(
-                        position ->
-                                running.engine()
-                                        .snapshot()
-                                        .thenApply(taken -> current(leader, running, position)))
+                .thenCompose(position ->
+                        running.engine()
+                                .snapshot()
+                                .thenApply(taken -> current(leader, running, position)))
                 .thenApply(point -> point.requireLearner(format, learner));
     }
 
@@ -102,10 +101,8 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
         SnapshotInfo snapshot =
                 leader.snapshots(running.generation())
                         .current()
-                        .filter(
-                                info ->
-                                        info.position() >= positionMin
-                                                && running.machine().isOpen())
+                        .filter(info ->
+                                info.position() >= positionMin && running.machine().isOpen())
                         .orElseThrow(() -> invalid("the leader could not take a new snapshot yet"));
         return new JoinPoint(running.generation(), snapshot, running.engine().status().epoch());
     }
@@ -223,13 +220,12 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
 
     /** The bytes that the leader sends to the learner. */
     public Bytes encode() {
-        return Fields.write(
-                out -> {
-                    out.writeByte(VERSION);
-                    generation.writeTo(out);
-                    Fields.snapshot(out, Optional.of(snapshot));
-                    out.writeLong(epoch);
-                });
+        return Fields.write(out -> {
+            out.writeByte(VERSION);
+            generation.writeTo(out);
+            Fields.snapshot(out, Optional.of(snapshot));
+            out.writeLong(epoch);
+        });
     }
 
     /**

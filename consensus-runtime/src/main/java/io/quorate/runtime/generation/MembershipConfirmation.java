@@ -56,19 +56,17 @@ final class MembershipConfirmation {
         CompletableFuture<Membership> outcome = pending.add(new CompletableFuture<>());
         MembershipChange own = new MembershipChange(expected, change.members(), change.forced());
         caughtUp()
-                .thenCompose(
-                        done ->
-                                running.machine().isOpen()
-                                        ? running.engine().changeMembership(own)
-                                        : CompletableFuture.failedStage(engineIsChanging()))
-                .whenComplete(
-                        (members, failure) -> {
-                            if (failure != null) {
-                                outcome.completeExceptionally(translate(failure));
-                            } else {
-                                lanes.loop(() -> confirm(members, outcome));
-                            }
-                        });
+                .thenCompose(done ->
+                        running.machine().isOpen()
+                                ? running.engine().changeMembership(own)
+                                : CompletableFuture.failedStage(engineIsChanging()))
+                .whenComplete((members, failure) -> {
+                    if (failure != null) {
+                        outcome.completeExceptionally(translate(failure));
+                    } else {
+                        lanes.loop(() -> confirm(members, outcome));
+                    }
+                });
         return outcome;
     }
 
@@ -83,12 +81,11 @@ final class MembershipConfirmation {
         }
         return running.engine()
                 .read(ReadMode.LINEARIZABLE)
-                .thenAccept(
-                        read -> {
-                            if (read instanceof ReadResult.Refused refused) {
-                                throw refused.error().asException();
-                            }
-                        });
+                .thenAccept(read -> {
+                    if (read instanceof ReadResult.Refused refused) {
+                        throw refused.error().asException();
+                    }
+                });
     }
 
     private static ConsensusException engineIsChanging() {

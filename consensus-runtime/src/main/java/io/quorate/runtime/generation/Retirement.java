@@ -83,9 +83,8 @@ final class Retirement {
             snapshotNanos = nowNanos;
             active.engine()
                     .snapshot()
-                    .whenComplete(
-                            (position, failure) ->
-                                    loop.execute(() -> onSnapshotEnded(nowNanos, failure != null)));
+                    .whenComplete((position, failure) ->
+                            loop.execute(() -> onSnapshotEnded(nowNanos, failure != null)));
         } else {
             // No snapshot can be taken until a position of this generation is applied, so propose a
             // no-op.

@@ -90,11 +90,10 @@ final class RunningEngines {
             return;
         }
         previous = null;
-        lanes.background(
-                () -> {
-                    closing.closeAsReplaced();
-                    started.remove(closing);
-                });
+        lanes.background(() -> {
+            closing.closeAsReplaced();
+            started.remove(closing);
+        });
         if (!chain.has(closing.generation().number())) {
             release(closing.generation().number(), chain);
         }
@@ -115,17 +114,16 @@ final class RunningEngines {
                 "generation %d is deleted while %d serves",
                 generation,
                 active().generation().number());
-        lanes.background(
-                () -> {
-                    try {
-                        stores.release(generation);
-                    } catch (IOException | ConsensusException e) {
-                        LOG.warn(
-                                "the storage of generation {} cannot be freed: {}",
-                                generation,
-                                e.getMessage());
-                    }
-                });
+        lanes.background(() -> {
+            try {
+                stores.release(generation);
+            } catch (IOException | ConsensusException e) {
+                LOG.warn(
+                        "the storage of generation {} cannot be freed: {}",
+                        generation,
+                        e.getMessage());
+            }
+        });
     }
 
     /**

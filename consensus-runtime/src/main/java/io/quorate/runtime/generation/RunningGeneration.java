@@ -173,14 +173,12 @@ record RunningGeneration(
      */
     Optional<ApplyLane> applyLane() {
         return ServingLane.of(engine())
-                .map(
-                        lane ->
-                                task ->
-                                        lane.runIfIdle(
-                                                () -> {
-                                                    if (!machine().isOver()) {
-                                                        task.run();
-                                                    }
-                                                }));
+                .map(lane ->
+                        task ->
+                                lane.runIfIdle(() -> {
+                                    if (!machine().isOver()) {
+                                        task.run();
+                                    }
+                                }));
     }
 }

@@ -38,10 +38,8 @@ public record StoredEngines(String first, Map<Integer, String> byLog) {
         }
         Map<Integer, String> engines = new HashMap<>();
         chain.all()
-                .forEach(
-                        each ->
-                                engines.put(
-                                        GenerationStorage.of(each.number(), group), each.engine()));
+                .forEach(each ->
+                        engines.put(GenerationStorage.of(each.number(), group), each.engine()));
         return new StoredEngines(chain.current().origin(), engines);
     }
 
@@ -50,9 +48,8 @@ public record StoredEngines(String first, Map<Integer, String> byLog) {
      */
     public SortedMap<Integer, LogFormat> formats(Function<String, Optional<LogFormat>> ofEngine) {
         SortedMap<Integer, LogFormat> formats = new TreeMap<>();
-        byLog.forEach(
-                (log, engine) ->
-                        ofEngine.apply(engine).ifPresent(format -> formats.put(log, format)));
+        byLog.forEach((log, engine) ->
+                ofEngine.apply(engine).ifPresent(format -> formats.put(log, format)));
         return formats.size() == byLog.size() ? formats : new TreeMap<>();
     }
 }

@@ -249,11 +249,10 @@ final class Succession implements GenerationMachine.Listener {
 
     @Override
     public void closed(Closing closing) {
-        loop.execute(
-                () -> {
-                    host.publish("closed, to be followed by engine " + closing.order().engine());
-                    host.pollNow();
-                });
+        loop.execute(() -> {
+            host.publish("closed, to be followed by engine " + closing.order().engine());
+            host.pollNow();
+        });
     }
 
     @Override

@@ -75,17 +75,15 @@ final class SurvivingCommands implements AutoCloseable {
         open.add(log);
         List<Bytes> outlines = new ArrayList<>();
         Map<Key, Long> lsns = new HashMap<>();
-        log.replay(
-                (lsn, record) -> {
-                    commandsIn(record).keySet().forEach(key -> lsns.put(key, lsn));
-                    // Copy the outline (the record without its commands): it may be a view that
-                    // keeps the whole record in memory.
-                    outlines.add(Bytes.wrap(format.outline(record).toByteArray()));
-                });
-        lsns.forEach(
-                (key, lsn) ->
-                        copies.computeIfAbsent(key, unused -> new ArrayList<>())
-                                .add(new Location(log, lsn)));
+        log.replay((lsn, record) -> {
+            commandsIn(record).keySet().forEach(key -> lsns.put(key, lsn));
+            // Copy the outline (the record without its commands): it may be a view that
+            // keeps the whole record in memory.
+            outlines.add(Bytes.wrap(format.outline(record).toByteArray()));
+        });
+        lsns.forEach((key, lsn) ->
+                copies.computeIfAbsent(key, unused -> new ArrayList<>())
+                        .add(new Location(log, lsn)));
         LogFormat.Entries entries = format.entries(outlines, snapshot);
         logs.add(
                 new Contents(
@@ -114,15 +112,14 @@ final class SurvivingCommands implements AutoCloseable {
     void chooseByEpoch(long decided) {
         for (Contents log : logs) {
             log.epochs()
-                    .forEach(
-                            (position, epoch) -> {
-                                if (position > decided || position <= log.decided()) {
-                                    chosen.merge(
-                                            position,
-                                            new Key(position, epoch),
-                                            BinaryOperator.maxBy(BY_RECENCY));
-                                }
-                            });
+                    .forEach((position, epoch) -> {
+                        if (position > decided || position <= log.decided()) {
+                            chosen.merge(
+                                    position,
+                                    new Key(position, epoch),
+                                    BinaryOperator.maxBy(BY_RECENCY));
+                        }
+                    });
         }
     }
 
@@ -142,18 +139,16 @@ final class SurvivingCommands implements AutoCloseable {
                     isUpToDate ? log.last().position() : Math.max(log.decided(), lastAgreed(log));
             log.epochs()
                     .headMap(upTo + 1)
-                    .forEach(
-                            (position, epoch) ->
-                                    chosen.putIfAbsent(position, new Key(position, epoch)));
+                    .forEach((position, epoch) ->
+                            chosen.putIfAbsent(position, new Key(position, epoch)));
         }
     }
 
     private long lastAgreed(Contents log) {
         return log.epochs().entrySet().stream()
-                .filter(
-                        entry ->
-                                new Key(entry.getKey(), entry.getValue())
-                                        .equals(chosen.get(entry.getKey())))
+                .filter(entry ->
+                        new Key(entry.getKey(), entry.getValue())
+                                .equals(chosen.get(entry.getKey())))
                 .mapToLong(Map.Entry::getKey)
                 .max()
                 .orElse(0);

@@ -88,13 +88,11 @@ public final class Survivors {
         this.storages = new TreeMap<>(found);
         storages.entrySet()
                 .removeIf(each -> isDisowned(each.getKey(), each.getValue(), found.values()));
-        found.forEach(
-                (node, own) -> {
-                    if (!storages.containsKey(node) && !isDisowned(node, own, storages.values())) {
-                        throw conflict(
-                                node, nodesOf(found, witness -> isDisowned(node, own, witness)));
-                    }
-                });
+        found.forEach((node, own) -> {
+            if (!storages.containsKey(node) && !isDisowned(node, own, storages.values())) {
+                throw conflict(node, nodesOf(found, witness -> isDisowned(node, own, witness)));
+            }
+        });
         storages.forEach(this::requireOneHistory);
         for (StoredGroup stored : storages.values()) {
             GenerationChain.read(new GenerationStorage(stored.storage(), group))
@@ -137,10 +135,8 @@ public final class Survivors {
 
     private static boolean isDisowned(NodeId node, StoredGroup own, StoredGroup witness) {
         return own.enginesByLog().keySet().stream()
-                .anyMatch(
-                        log ->
-                                Incarnations.isDisowned(
-                                        node, own.storage(), witness.storage(), log));
+                .anyMatch(log ->
+                        Incarnations.isDisowned(node, own.storage(), witness.storage(), log));
     }
 
     /** The nodes whose storages are used. */
@@ -312,13 +308,11 @@ public final class Survivors {
         int number = GenerationStorage.of(generation.number(), group);
         SurvivingCommands commands = new SurvivingCommands(format(engine), engine::describe);
         try {
-            nodes.forEach(
-                    (node, stored) ->
-                            commands.add(
-                                    stored.storage().openLog(number, GenerationStorage.IGNORED),
-                                    stored.storage().snapshots(number).current(),
-                                    endOf(generation, stored)
-                                            .orElse(applied.getOrDefault(node, 0L))));
+            nodes.forEach((node, stored) ->
+                    commands.add(
+                            stored.storage().openLog(number, GenerationStorage.IGNORED),
+                            stored.storage().snapshots(number).current(),
+                            endOf(generation, stored).orElse(applied.getOrDefault(node, 0L))));
         } catch (RuntimeException e) {
             commands.close();
             throw e;

@@ -126,20 +126,18 @@ final class Administration implements GroupAdmin {
                 () ->
                         operations
                                 .view()
-                                .thenApply(
-                                        view -> {
-                                            if (!member(view.membership(), node).isVoter()) {
-                                                return Optional.of(view);
-                                            }
-                                            if (hasAnswered(contact, view, node)) {
-                                                throw invalid(
-                                                        "node "
-                                                                + node
-                                                                + " runs and has its data; to replace it, stop it first");
-                                            }
-                                            return Optional.of(view)
-                                                    .filter(any -> contact.isOverdue());
-                                        }),
+                                .thenApply(view -> {
+                                    if (!member(view.membership(), node).isVoter()) {
+                                        return Optional.of(view);
+                                    }
+                                    if (hasAnswered(contact, view, node)) {
+                                        throw invalid(
+                                                "node "
+                                                        + node
+                                                        + " runs and has its data; to replace it, stop it first");
+                                    }
+                                    return Optional.of(view).filter(any -> contact.isOverdue());
+                                }),
                 () -> timeout(CHANGE_TIMEOUT, "the leader does not answer"));
     }
 
@@ -162,12 +160,11 @@ final class Administration implements GroupAdmin {
             NodeId node, ContactWatch contact) {
         return operations
                 .view()
-                .thenCompose(
-                        view ->
-                                member(view.membership(), node).isVoter()
-                                                || hasCaughtUp(view, node, contact)
-                                        ? setRole(node, Member.Role.VOTER).thenApply(Optional::of)
-                                        : CompletableFuture.completedStage(Optional.empty()));
+                .thenCompose(view ->
+                        member(view.membership(), node).isVoter()
+                                        || hasCaughtUp(view, node, contact)
+                                ? setRole(node, Member.Role.VOTER).thenApply(Optional::of)
+                                : CompletableFuture.completedStage(Optional.empty()));
     }
 
     /**
@@ -176,12 +173,9 @@ final class Administration implements GroupAdmin {
     private static boolean hasCaughtUp(GroupView view, NodeId node, ContactWatch contact) {
         boolean isClose =
                 view.peer(node)
-                        .filter(
-                                peer ->
-                                        contact.hasCaughtUp(
-                                                peer.sinceContactMillis(),
-                                                peer.matched(),
-                                                view.decided()))
+                        .filter(peer ->
+                                contact.hasCaughtUp(
+                                        peer.sinceContactMillis(), peer.matched(), view.decided()))
                         .isPresent();
         return hasAnswered(contact, view, node) && isClose;
     }
@@ -259,10 +253,9 @@ final class Administration implements GroupAdmin {
         return group.digests()
                 .map(Digests::compare)
                 .map(this::deliver)
-                .orElseGet(
-                        () ->
-                                CompletableFuture.failedStage(
-                                        invalid("this group compares its states by itself")));
+                .orElseGet(() ->
+                        CompletableFuture.failedStage(
+                                invalid("this group compares its states by itself")));
     }
 
     @Override
@@ -323,12 +316,10 @@ final class Administration implements GroupAdmin {
         EngineChange change = EngineChange.to(engine).with(settings);
         return deliver(
                 changeEngine(change)
-                        .exceptionallyCompose(
-                                failure ->
-                                        PeerCalls.errorOf(failure)
-                                                        instanceof ConsensusError.LeadershipLost
-                                                ? resume(change)
-                                                : CompletableFuture.failedStage(failure)));
+                        .exceptionallyCompose(failure ->
+                                PeerCalls.errorOf(failure) instanceof ConsensusError.LeadershipLost
+                                        ? resume(change)
+                                        : CompletableFuture.failedStage(failure)));
     }
 
     /** Repeats a change whose leader was replaced, until it has an outcome. */
@@ -355,19 +346,17 @@ final class Administration implements GroupAdmin {
     private CompletionStage<Void> changeEngine(EngineChange change) {
         return operations
                 .view()
-                .thenCompose(
-                        view -> {
-                            Optional<Generation> present = view.generation();
-                            if (present.filter(serving -> isServedBy(change, serving))
-                                    .isPresent()) {
-                                return CompletableFuture.allOf();
-                            }
-                            return operations
-                                    .changeEngine(
-                                            present.map(serving -> change.from(serving.number()))
-                                                    .orElse(change))
-                                    .thenAccept(next -> {});
-                        });
+                .thenCompose(view -> {
+                    Optional<Generation> present = view.generation();
+                    if (present.filter(serving -> isServedBy(change, serving)).isPresent()) {
+                        return CompletableFuture.allOf();
+                    }
+                    return operations
+                            .changeEngine(
+                                    present.map(serving -> change.from(serving.number()))
+                                            .orElse(change))
+                            .thenAccept(next -> {});
+                });
     }
 
     private static boolean isServedBy(EngineChange change, Generation serving) {

@@ -55,12 +55,11 @@ public final class EventSummary {
         Map<String, Integer> leftOut = new TreeMap<>();
         int groupCount;
         synchronized (this) {
-            counts.forEach(
-                    (kind, count) -> {
-                        if (count > LINES_PER_KIND_MAX) {
-                            leftOut.put(EventLog.wordOf(kind), count - LINES_PER_KIND_MAX);
-                        }
-                    });
+            counts.forEach((kind, count) -> {
+                if (count > LINES_PER_KIND_MAX) {
+                    leftOut.put(EventLog.wordOf(kind), count - LINES_PER_KIND_MAX);
+                }
+            });
             groupCount = groups.cardinality();
             counts.clear();
             groups.clear();

@@ -81,13 +81,12 @@ final class ForwardedOperations implements Operations {
     /** The view of a leader that still has its quorum. The read also wakes a sleeping group. */
     private CompletionStage<GroupView> confirmed(Operations own) {
         return engine.read(ReadMode.LINEARIZABLE)
-                .thenCompose(
-                        read ->
-                                read instanceof ReadResult.Ready
-                                        ? own.view()
-                                        : CompletableFuture.failedStage(
-                                                new ConsensusError.NotLeader(Optional.empty())
-                                                        .asException()));
+                .thenCompose(read ->
+                        read instanceof ReadResult.Ready
+                                ? own.view()
+                                : CompletableFuture.failedStage(
+                                        new ConsensusError.NotLeader(Optional.empty())
+                                                .asException()));
     }
 
     private <Q, A> void serve(Method<Q, A> method, Function<Q, CompletionStage<A>> operation) {
@@ -136,13 +135,12 @@ final class ForwardedOperations implements Operations {
         return polls.until(
                 ELECTION_TIMEOUT,
                 () ->
-                        view().thenCompose(
-                                        view ->
-                                                attempt(
-                                                        view.node(),
-                                                        method,
-                                                        request,
-                                                        ConsensusError.Overloaded.class)),
+                        view().thenCompose(view ->
+                                attempt(
+                                        view.node(),
+                                        method,
+                                        request,
+                                        ConsensusError.Overloaded.class)),
                 this::noLeader);
     }
 
@@ -160,40 +158,33 @@ final class ForwardedOperations implements Operations {
         if (method.topic.equals(CHANGE_MEMBERS.topic)) {
             giveUpOnceReplaced(leader, call);
         }
-        return call.handle(
-                (answer, failure) -> {
-                    if (failure == null) {
-                        return Optional.of(method.answer.decode(answer));
-                    }
-                    ConsensusError error = PeerCalls.errorOf(failure);
-                    if (error instanceof ConsensusError.NotLeader || retried.isInstance(error)) {
-                        return Optional.empty();
-                    }
-                    throw error.asException();
-                });
+        return call.handle((answer, failure) -> {
+            if (failure == null) {
+                return Optional.of(method.answer.decode(answer));
+            }
+            ConsensusError error = PeerCalls.errorOf(failure);
+            if (error instanceof ConsensusError.NotLeader || retried.isInstance(error)) {
+                return Optional.empty();
+            }
+            throw error.asException();
+        });
     }
 
     /** A leader that has handed over because of its disk may never learn the outcome. */
     private void giveUpOnceReplaced(NodeId leader, CompletableFuture<Bytes> call) {
         AtomicLong ledNanos = new AtomicLong();
         CompletableFuture<Boolean> replaced =
-                polls.until(
-                        waitedNanos -> {
-                            if (engine.status().leader().orElse(leader).equals(leader)) {
-                                ledNanos.set(waitedNanos);
-                            }
-                            return Optional.of(true)
-                                    .filter(
-                                            any ->
-                                                    waitedNanos - ledNanos.get()
-                                                            > VIEW_TIMEOUT.toNanos());
-                        });
-        replaced.thenRun(
-                () ->
-                        call.completeExceptionally(
-                                new ConsensusError.LeadershipLost(
-                                                "node " + leader + " no longer leads")
-                                        .asException()));
+                polls.until(waitedNanos -> {
+                    if (engine.status().leader().orElse(leader).equals(leader)) {
+                        ledNanos.set(waitedNanos);
+                    }
+                    return Optional.of(true)
+                            .filter(any -> waitedNanos - ledNanos.get() > VIEW_TIMEOUT.toNanos());
+                });
+        replaced.thenRun(() ->
+                call.completeExceptionally(
+                        new ConsensusError.LeadershipLost("node " + leader + " no longer leads")
+                                .asException()));
         call.whenComplete((answer, failure) -> replaced.cancel(false));
     }
 

@@ -133,16 +133,15 @@ public final class Group implements AutoCloseable {
                         : Optional.empty();
         DatabaseOwner owner = database.map(GroupDatabase::owner).orElse(DatabaseOwner.NONE);
         this.sessions =
-                plan.submitLimits.map(
-                        limits ->
-                                parts.add(
-                                        new ReplicaSessions(
-                                                context,
-                                                limits,
-                                                plan.newLanes("submit"),
-                                                plan.wallMillis,
-                                                owner,
-                                                plan.historyIds)));
+                plan.submitLimits.map(limits ->
+                        parts.add(
+                                new ReplicaSessions(
+                                        context,
+                                        limits,
+                                        plan.newLanes("submit"),
+                                        plan.wallMillis,
+                                        owner,
+                                        plan.historyIds)));
         sessions.ifPresent(created -> created.checkCommandsOver(calls));
         database.ifPresent(created -> created.prepare(sessions.orElseThrow(), this::stopFor));
         this.digests = sessions.map(created -> parts.add(newDigests(created, plan.digestInterval)));
@@ -214,15 +213,14 @@ public final class Group implements AutoCloseable {
 
     private Optional<BackupTaker> newBackupTaker(GroupBuilder plan) {
         return switchable.isPresent() && sessions.isPresent()
-                ? backupFolder.map(
-                        folder ->
-                                BackupTaker.ofApplication(
-                                        context,
-                                        plan.clusterIds,
-                                        folder,
-                                        switchable.get(),
-                                        sessions.orElseThrow()::read,
-                                        digests.orElseThrow()::position))
+                ? backupFolder.map(folder ->
+                        BackupTaker.ofApplication(
+                                context,
+                                plan.clusterIds,
+                                folder,
+                                switchable.get(),
+                                sessions.orElseThrow()::read,
+                                digests.orElseThrow()::position))
                 : Optional.empty();
     }
 
@@ -462,11 +460,10 @@ public final class Group implements AutoCloseable {
      *     GroupBuilder#backups backups}
      */
     public BackupTaker backups() {
-        return backups.orElseThrow(
-                () ->
-                        new ConsensusError.Invalid(
-                                        "backups need an engine that can be changed, and no engine factory of your own")
-                                .asException());
+        return backups.orElseThrow(() ->
+                new ConsensusError.Invalid(
+                                "backups need an engine that can be changed, and no engine factory of your own")
+                        .asException());
     }
 
     /**
@@ -478,11 +475,10 @@ public final class Group implements AutoCloseable {
         long required = digests.map(Digests::position).orElse(Long.MAX_VALUE);
         boolean isJoining = ServingLane.snapshotOf(engine).isPresent();
         return engine.snapshot()
-                .thenCompose(
-                        taken ->
-                                isJoining && taken < required
-                                        ? engine.snapshot()
-                                        : CompletableFuture.completedStage(taken));
+                .thenCompose(taken ->
+                        isJoining && taken < required
+                                ? engine.snapshot()
+                                : CompletableFuture.completedStage(taken));
     }
 
     Optional<OperationProgress> snapshotProgress() {

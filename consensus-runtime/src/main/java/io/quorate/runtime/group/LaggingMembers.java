@@ -107,10 +107,8 @@ final class LaggingMembers implements EngineListener {
     private boolean lags(EngineStatus.Peer progress, int seconds) {
         return isOlder(Objects.requireNonNull(observedSince.get(progress.id())), seconds)
                 && marks.stream()
-                        .anyMatch(
-                                mark ->
-                                        mark.position > progress.matched()
-                                                && isOlder(mark.nanos, seconds));
+                        .anyMatch(mark ->
+                                mark.position > progress.matched() && isOlder(mark.nanos, seconds));
     }
 
     private boolean isOlder(long nanos, int seconds) {

@@ -113,13 +113,10 @@ public final class LeaderOperations implements Operations {
                 present.members().stream()
                         .map(Member::id)
                         .filter(node -> isChecked && !staying.contains(node))
-                        .flatMap(
-                                node ->
-                                        leaverChecks.stream()
-                                                .map(
-                                                        check ->
-                                                                check.apply(node, change)
-                                                                        .toCompletableFuture()))
+                        .flatMap(node ->
+                                leaverChecks.stream()
+                                        .map(check ->
+                                                check.apply(node, change).toCompletableFuture()))
                         .toArray(CompletableFuture<?>[]::new));
     }
 
@@ -128,13 +125,9 @@ public final class LeaderOperations implements Operations {
         return CompletableFuture.allOf(
                 change.members().stream()
                         .filter(member -> !present.contains(member.id()))
-                        .flatMap(
-                                member ->
-                                        newcomerChecks.stream()
-                                                .map(
-                                                        check ->
-                                                                check.apply(member)
-                                                                        .toCompletableFuture()))
+                        .flatMap(member ->
+                                newcomerChecks.stream()
+                                        .map(check -> check.apply(member).toCompletableFuture()))
                         .toArray(CompletableFuture<?>[]::new));
     }
 
@@ -175,14 +168,13 @@ public final class LeaderOperations implements Operations {
 
     @Override
     public CompletionStage<Generation> changeEngine(EngineChange change) {
-        return whileLeading(
-                () -> {
-                    LOG.info(
-                            "node {} is asked to change the engine to {}",
-                            engine.status().node(),
-                            change.engine());
-                    return generations.changeEngine(change);
-                });
+        return whileLeading(() -> {
+            LOG.info(
+                    "node {} is asked to change the engine to {}",
+                    engine.status().node(),
+                    change.engine());
+            return generations.changeEngine(change);
+        });
     }
 
     private static ConsensusException invalid(String problem) {

@@ -105,13 +105,12 @@ public final class RemovalWatch {
             throw new ConsensusError.NotLeader(Optional.empty()).asException();
         }
         return engine.read(ReadMode.LINEARIZABLE)
-                .thenApply(
-                        read -> {
-                            if (read instanceof ReadResult.Refused refused) {
-                                throw refused.error().asException();
-                            }
-                            return OperationCodec.VIEW.encode(group.view());
-                        });
+                .thenApply(read -> {
+                    if (read instanceof ReadResult.Refused refused) {
+                        throw refused.error().asException();
+                    }
+                    return OperationCodec.VIEW.encode(group.view());
+                });
     }
 
     private void onEvent(EngineEvent event) {

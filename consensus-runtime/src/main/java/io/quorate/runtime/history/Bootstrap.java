@@ -192,15 +192,13 @@ final class Bootstrap {
                 survey.hellos().stream().filter(this::isAnswer).map(Hello::from).toList();
         return now - startNanos < SILENT_NANOS
                 && survey.links().stream()
-                        .filter(
-                                link ->
-                                        link.connected()
-                                                || link.problem().isEmpty()
-                                                || survey.hasHeard(link.peer()))
-                        .anyMatch(
-                                link ->
-                                        !answered.contains(link.peer())
-                                                && !survey.isOldRelease(link.peer()));
+                        .filter(link ->
+                                link.connected()
+                                        || link.problem().isEmpty()
+                                        || survey.hasHeard(link.peer()))
+                        .anyMatch(link ->
+                                !answered.contains(link.peer())
+                                        && !survey.isOldRelease(link.peer()));
     }
 
     /** A restored node joins no history with other data. */

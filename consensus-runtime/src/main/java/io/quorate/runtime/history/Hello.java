@@ -72,15 +72,14 @@ record Hello(
     }
 
     Bytes encode() {
-        return Fields.write(
-                out -> {
-                    sender.writeTo(out);
-                    Fields.uuid(out, boot);
-                    Fields.uuid(out, echo);
-                    out.writeUTF(address);
-                    out.writeBoolean(wantsReply);
-                    writeStanding(out);
-                });
+        return Fields.write(out -> {
+            sender.writeTo(out);
+            Fields.uuid(out, boot);
+            Fields.uuid(out, echo);
+            out.writeUTF(address);
+            out.writeBoolean(wantsReply);
+            writeStanding(out);
+        });
     }
 
     private void writeStanding(DataOutputStream out) throws IOException {

@@ -415,10 +415,9 @@ public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
     private PeerLink withProblem(PeerLink link) {
         Optional<Problem> other =
                 problems.reported().stream()
-                        .filter(
-                                each ->
-                                        each.kind() == Kind.OTHER_HISTORY
-                                                || each.kind() == Kind.OLD_RELEASE)
+                        .filter(each ->
+                                each.kind() == Kind.OTHER_HISTORY
+                                        || each.kind() == Kind.OLD_RELEASE)
                         .filter(each -> each.node().equals(link.peer()))
                         .findFirst();
         return other.map(problem -> link.refused(problem.description())).orElse(link);

@@ -113,9 +113,8 @@ final class HistoryHandshake {
         }
         if (store.history().isPresent()) {
             boolean isMisled = list.isMisled(store.history().orElseThrow(), current);
-            contacts.forEach(
-                    (node, contact) ->
-                            contact.judge(store, wasAdded(node, current), isMisled, passes));
+            contacts.forEach((node, contact) ->
+                    contact.judge(store, wasAdded(node, current), isMisled, passes));
         }
     }
 
@@ -171,11 +170,10 @@ final class HistoryHandshake {
     boolean hearsMajority(Membership current, long now) {
         long heard =
                 current.voters().stream()
-                        .filter(
-                                voter ->
-                                        voter.equals(store.self().node())
-                                                || (contacts.containsKey(voter)
-                                                        && contact(voter).isInContact(now)))
+                        .filter(voter ->
+                                voter.equals(store.self().node())
+                                        || (contacts.containsKey(voter)
+                                                && contact(voter).isInContact(now)))
                         .count();
         return 2 * heard > current.voters().size();
     }
@@ -261,9 +259,8 @@ final class HistoryHandshake {
         }
         List<Problem> problems = new ArrayList<>();
         list.problem(store.record(), current).ifPresent(problems::add);
-        contacts.forEach(
-                (node, contact) ->
-                        contact.problem(store, peers.contains(node), now).ifPresent(problems::add));
+        contacts.forEach((node, contact) ->
+                contact.problem(store, peers.contains(node), now).ifPresent(problems::add));
         return problems;
     }
 }

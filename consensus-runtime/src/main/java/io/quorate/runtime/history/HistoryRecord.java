@@ -72,21 +72,20 @@ record HistoryRecord(
     }
 
     Bytes encode() {
-        return Fields.write(
-                out -> {
-                    out.writeByte(VERSION);
-                    out.writeBoolean(history.isPresent());
-                    if (history.isPresent()) {
-                        history.get().writeTo(out);
-                    }
-                    out.writeBoolean(isWarned);
-                    out.writeUTF(awaited.orElse(""));
-                    out.writeUTF(lostIn.orElse(""));
-                    out.writeInt(lists.size());
-                    for (List<NodeId> list : lists) {
-                        Fields.nodes(out, list);
-                    }
-                });
+        return Fields.write(out -> {
+            out.writeByte(VERSION);
+            out.writeBoolean(history.isPresent());
+            if (history.isPresent()) {
+                history.get().writeTo(out);
+            }
+            out.writeBoolean(isWarned);
+            out.writeUTF(awaited.orElse(""));
+            out.writeUTF(lostIn.orElse(""));
+            out.writeInt(lists.size());
+            for (List<NodeId> list : lists) {
+                Fields.nodes(out, list);
+            }
+        });
     }
 
     /**

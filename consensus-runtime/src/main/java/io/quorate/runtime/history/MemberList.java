@@ -106,11 +106,10 @@ final class MemberList {
             return wanted;
         }
         List<Member> peers = new ArrayList<>(wanted);
-        peers.removeIf(
-                peer ->
-                        initial.contains(peer.id())
-                                && !listed.contains(peer.id())
-                                && !current.contains(peer.id()));
+        peers.removeIf(peer ->
+                initial.contains(peer.id())
+                        && !listed.contains(peer.id())
+                        && !current.contains(peer.id()));
         for (Member member : listed.members()) {
             if (peers.stream().noneMatch(peer -> peer.id().equals(member.id()))
                     && isFree(member.address(), member.id(), peers)) {

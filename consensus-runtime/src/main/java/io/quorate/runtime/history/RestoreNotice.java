@@ -55,11 +55,10 @@ public final class RestoreNotice implements AutoCloseable {
     private void repeat(Hello hello, Transport transport, Lanes lanes) {
         transport
                 .links()
-                .forEach(
-                        link ->
-                                transport.send(
-                                        Channel.MESSAGES,
-                                        hello.envelopeTo(link.peer(), context.cluster())));
+                .forEach(link ->
+                        transport.send(
+                                Channel.MESSAGES,
+                                hello.envelopeTo(link.peer(), context.cluster())));
         lanes.loopAfter(INTERVAL_NANOS, () -> repeat(hello, transport, lanes));
     }
 

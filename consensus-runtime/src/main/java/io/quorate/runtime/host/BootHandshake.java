@@ -434,14 +434,13 @@ final class BootHandshake implements PeerGate {
         saving = awaitingSave;
         awaitingSave = new TreeSet<>();
         Bytes note = boots.encode();
-        lanes.storage(
-                () ->
-                        Attempt.run(
-                                () -> {
-                                    write(note, false);
-                                    loop.onLoop(this::saved);
-                                },
-                                failure -> loop.onLoop(() -> notSaved(failure))));
+        lanes.storage(() ->
+                Attempt.run(
+                        () -> {
+                            write(note, false);
+                            loop.onLoop(this::saved);
+                        },
+                        failure -> loop.onLoop(() -> notSaved(failure))));
     }
 
     /**

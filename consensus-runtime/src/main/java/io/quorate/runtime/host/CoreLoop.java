@@ -324,11 +324,10 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     void campaign() {
-        onLoop(
-                () -> {
-                    sleep.onRequest();
-                    fastForward.requestCampaign();
-                });
+        onLoop(() -> {
+            sleep.onRequest();
+            fastForward.requestCampaign();
+        });
     }
 
     void takeSnapshot(CompletableFuture<Long> outcome) {
@@ -351,12 +350,11 @@ final class CoreLoop<M> implements Loop<M> {
 
     /** A sleeping replica asks its node about its leader when it wakes. */
     void onPeerDown(NodeId peer) {
-        onLoop(
-                () -> {
-                    if (!sleep.isAsleep()) {
-                        failOver.onPeerDown(peer);
-                    }
-                });
+        onLoop(() -> {
+            if (!sleep.isAsleep()) {
+                failOver.onPeerDown(peer);
+            }
+        });
     }
 
     /** Whether an envelope counts; see {@link BootHandshake#isRecordedBoot}. */

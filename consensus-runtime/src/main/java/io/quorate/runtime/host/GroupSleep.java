@@ -487,10 +487,8 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
             if (leading == null && status.leader().isEmpty() && !isAsleep()) {
                 // That leader may only be skipping ticks.
                 knownLeader
-                        .filter(
-                                former ->
-                                        skipping.isPossible()
-                                                && host.vouchesFor(former, clock.nanoTime()))
+                        .filter(former ->
+                                skipping.isPossible() && host.vouchesFor(former, clock.nanoTime()))
                         .ifPresent(former -> send(former, HostMessages.WAKE, Bytes.EMPTY));
             }
             knownLeader = status.leader();

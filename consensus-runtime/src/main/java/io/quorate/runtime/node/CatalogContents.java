@@ -87,11 +87,10 @@ final class CatalogContents {
 
     /** The log record that adds a group's replica to the catalog, or replaces it. */
     static Bytes put(StoredReplica replica) {
-        return Fields.write(
-                out -> {
-                    out.writeByte(REPLICA);
-                    replica.writeTo(out);
-                });
+        return Fields.write(out -> {
+            out.writeByte(REPLICA);
+            replica.writeTo(out);
+        });
     }
 
     /**
@@ -107,31 +106,28 @@ final class CatalogContents {
      * record.
      */
     static Bytes putGaps(int log, LogGaps found) {
-        return Fields.write(
-                out -> {
-                    out.writeByte(GAPS);
-                    out.writeInt(log);
-                    out.writeLong(found.firstLsn());
-                    out.writeLong(found.lastLsn());
-                    Fields.bytes(out, found.lost());
-                });
+        return Fields.write(out -> {
+            out.writeByte(GAPS);
+            out.writeInt(log);
+            out.writeLong(found.firstLsn());
+            out.writeLong(found.lastLsn());
+            Fields.bytes(out, found.lost());
+        });
     }
 
     static Bytes removeGaps(int log) {
-        return Fields.write(
-                out -> {
-                    out.writeByte(REPAIRED);
-                    out.writeInt(log);
-                });
+        return Fields.write(out -> {
+            out.writeByte(REPAIRED);
+            out.writeInt(log);
+        });
     }
 
     private static Bytes life(int kind, int group, Lineage over) {
-        return Fields.write(
-                out -> {
-                    out.writeByte(kind);
-                    out.writeInt(group);
-                    over.writeTo(out);
-                });
+        return Fields.write(out -> {
+            out.writeByte(kind);
+            out.writeInt(group);
+            over.writeTo(out);
+        });
     }
 
     /**
@@ -140,10 +136,8 @@ final class CatalogContents {
      */
     List<Bytes> records() {
         List<Bytes> records = new ArrayList<>();
-        lives.forEach(
-                (founded, life) ->
-                        records.add(
-                                life(LIFE, founded.group, new Lineage(founded.founders, life))));
+        lives.forEach((founded, life) ->
+                records.add(life(LIFE, founded.group, new Lineage(founded.founders, life))));
         new TreeMap<>(replicas).values().forEach(replica -> records.add(put(replica)));
         gaps.forEach((log, found) -> records.add(putGaps(log, found)));
         return records;

@@ -39,10 +39,8 @@ record CatalogLogs(CatalogContents catalog, Function<String, Optional<LogFormat>
         SortedMap<Integer, LogFormat> formats = new TreeMap<>();
         for (StoredReplica replica : catalog.all()) {
             replica.enginesByLog()
-                    .forEach(
-                            (name, engine) ->
-                                    ofEngine.apply(engine)
-                                            .ifPresent(format -> formats.put(name, format)));
+                    .forEach((name, engine) ->
+                            ofEngine.apply(engine).ifPresent(format -> formats.put(name, format)));
         }
         return formats;
     }

@@ -289,11 +289,10 @@ public final class GroupNode implements ReplicaRuntime.Node {
                     failRepair(group, invalid("another thread is opening group " + group));
                     Optional<CompletableFuture<Void>> started =
                             Optional.ofNullable(node.catalog().contents().get(group))
-                                    .filter(
-                                            replica ->
-                                                    node.plan()
-                                                            .storageSettings()
-                                                            .bool(WalStorageProvider.REPAIR))
+                                    .filter(replica ->
+                                            node.plan()
+                                                    .storageSettings()
+                                                    .bool(WalStorageProvider.REPAIR))
                                     .flatMap(repair::repair);
 
                     started.ifPresent(outcome -> repairs.put(group, outcome));

@@ -49,9 +49,7 @@ final class GroupTurn implements WakeWindow.Turn {
     private boolean hasLaggingFollower(EngineStatus status) {
         return status.leading()
                 && status.peers().stream()
-                        .anyMatch(
-                                peer ->
-                                        peer.matched() < status.decided()
-                                                && peers.isAlive(peer.id()));
+                        .anyMatch(peer ->
+                                peer.matched() < status.decided() && peers.isAlive(peer.id()));
     }
 }

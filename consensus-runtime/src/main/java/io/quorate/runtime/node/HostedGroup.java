@@ -155,10 +155,8 @@ final class HostedGroup implements ReplicaRuntime.Group {
                 .scheduledBackups(node.backups(), () -> withLineage(incarnation))
                 .history(() -> Optional.of(withLineage(gate.status().id().orElse(incarnation))))
                 .historyIds(() -> historyIds(gate.historyIds(), incarnation))
-                .clusterIds(
-                        () ->
-                                Stream.concat(gate.historyIds().stream(), Stream.of(incarnation))
-                                        .toList());
+                .clusterIds(() ->
+                        Stream.concat(gate.historyIds().stream(), Stream.of(incarnation)).toList());
     }
 
     /** A founder may take another lineage until it has met its group. */

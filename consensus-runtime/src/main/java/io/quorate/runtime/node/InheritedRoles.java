@@ -63,15 +63,14 @@ final class InheritedRoles {
     }
 
     static Bytes encode(Map<Integer, Place> roles) {
-        return Fields.write(
-                out -> {
-                    for (Map.Entry<Integer, Place> entry : roles.entrySet()) {
-                        out.writeShort(entry.getKey());
-                        entry.getValue().lineage.writeTo(out);
-                        out.writeShort(entry.getValue().lost.value());
-                        out.writeBoolean(entry.getValue().role == Member.Role.VOTER);
-                    }
-                });
+        return Fields.write(out -> {
+            for (Map.Entry<Integer, Place> entry : roles.entrySet()) {
+                out.writeShort(entry.getKey());
+                entry.getValue().lineage.writeTo(out);
+                out.writeShort(entry.getValue().lost.value());
+                out.writeBoolean(entry.getValue().role == Member.Role.VOTER);
+            }
+        });
     }
 
     static Map<Integer, Place> read(DataInputStream in) throws IOException {

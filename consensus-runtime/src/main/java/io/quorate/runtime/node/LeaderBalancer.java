@@ -132,9 +132,8 @@ final class LeaderBalancer {
     private void countSome() {
         int period = Math.min(LOOK_TICKS_MAX, 1 + progress.size() / LOOKS_PER_TICK);
         long turn = ticks++ % period;
-        watch.visit(
-                number ->
-                        (progress.containsKey(number) && number % period != turn) || count(number));
+        watch.visit(number ->
+                (progress.containsKey(number) && number % period != turn) || count(number));
     }
 
     /**
@@ -181,12 +180,10 @@ final class LeaderBalancer {
         failedNanos.values().removeIf(at -> nowNanos - at > RETRY_TIMEOUTS * node.timeoutNanos());
         List<PeerNode> peers =
                 node.peers().all().stream()
-                        .filter(
-                                peer ->
-                                        peer.isAlive()
-                                                && peer.leading() >= 0
-                                                && nowNanos - peer.changedNanos()
-                                                        > 2 * node.timeoutNanos())
+                        .filter(peer ->
+                                peer.isAlive()
+                                        && peer.leading() >= 0
+                                        && nowNanos - peer.changedNanos() > 2 * node.timeoutNanos())
                         .sorted(Comparator.comparingInt(PeerNode::leading))
                         .toList();
         Set<HostedGroup> taken = new HashSet<>();
@@ -197,11 +194,10 @@ final class LeaderBalancer {
             int share = Math.max(1, (leading - peer.leading()) / (peers.size() + 1));
             // A transfer pauses a group's writes, so prefer sleeping groups.
             Stream.concat(ledGroups().filter(HostedGroup::isAsleep), ledGroups())
-                    .filter(
-                            group ->
-                                    !failedNanos.containsKey(group)
-                                            && canTakeOver(peer, group)
-                                            && taken.add(group))
+                    .filter(group ->
+                            !failedNanos.containsKey(group)
+                                    && canTakeOver(peer, group)
+                                    && taken.add(group))
                     .limit(share)
                     .forEach(group -> planned.add(new Transfer(group, peer.id())));
         }
@@ -222,12 +218,11 @@ final class LeaderBalancer {
         }
         long timeoutMillis = TimeUnit.NANOSECONDS.toMillis(node.timeoutNanos());
         return status.peers().stream()
-                .anyMatch(
-                        each ->
-                                each.id().equals(peer.id())
-                                        && each.sinceContactMillis() >= 0
-                                        && each.sinceContactMillis() < timeoutMillis / 2
-                                        && each.matched() >= goal(group.number(), status));
+                .anyMatch(each ->
+                        each.id().equals(peer.id())
+                                && each.sinceContactMillis() >= 0
+                                && each.sinceContactMillis() < timeoutMillis / 2
+                                && each.matched() >= goal(group.number(), status));
     }
 
     private void startTransfers() {
@@ -240,9 +235,8 @@ final class LeaderBalancer {
                 next.group
                         .engine()
                         .transferLeadership(next.target)
-                        .whenComplete(
-                                (done, failure) ->
-                                        node.control().loop(() -> onEnded(next, failure == null)));
+                        .whenComplete((done, failure) ->
+                                node.control().loop(() -> onEnded(next, failure == null)));
             }
         }
     }

@@ -142,16 +142,14 @@ final class LogBudget {
                 .replica()
                 .<CompletionStage<?>>map(HostedReplica::compact)
                 .orElseGet(group.engine()::snapshot)
-                .whenComplete(
-                        (done, failure) ->
-                                node.control()
-                                        .loop(
-                                                () -> {
-                                                    compacting.remove(group);
-                                                    watch.mark(group.number());
-                                                    if (failure == null) {
-                                                        compactedAt.put(group, applied);
-                                                    }
-                                                }));
+                .whenComplete((done, failure) ->
+                        node.control()
+                                .loop(() -> {
+                                    compacting.remove(group);
+                                    watch.mark(group.number());
+                                    if (failure == null) {
+                                        compactedAt.put(group, applied);
+                                    }
+                                }));
     }
 }

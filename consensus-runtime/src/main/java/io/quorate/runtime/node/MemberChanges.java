@@ -201,17 +201,14 @@ final class MemberChanges {
             NodeId from, long id, HostedGroup group, MembershipChange change) {
         return group.engine()
                 .changeMembership(change)
-                .whenComplete(
-                        (changed, failure) -> {
-                            Throwable cause = failure == null ? null : FutureFailure.of(failure);
-                            if (cause instanceof ConsensusException known
-                                    && (known.error() instanceof ConsensusError.Invalid
-                                            || known.error()
-                                                    instanceof ConsensusError.Unsupported)) {
-                                respond.accept(
-                                        from, new NodeMessage.Refused(id, known.error().message()));
-                            }
-                        });
+                .whenComplete((changed, failure) -> {
+                    Throwable cause = failure == null ? null : FutureFailure.of(failure);
+                    if (cause instanceof ConsensusException known
+                            && (known.error() instanceof ConsensusError.Invalid
+                                    || known.error() instanceof ConsensusError.Unsupported)) {
+                        respond.accept(from, new NodeMessage.Refused(id, known.error().message()));
+                    }
+                });
     }
 
     private CompletionStage<?> grant(NodeId from, long id, HostedGroup group, Membership members) {
@@ -237,12 +234,11 @@ final class MemberChanges {
     private static CompletionStage<?> confirm(
             HostedGroup group, Membership members, LongConsumer position) {
         return group.proposeBlank()
-                .thenAccept(
-                        result -> {
-                            if (result instanceof ProposalResult.Decided decided
-                                    && group.engine().status().membership().equals(members)) {
-                                position.accept(decided.position());
-                            }
-                        });
+                .thenAccept(result -> {
+                    if (result instanceof ProposalResult.Decided decided
+                            && group.engine().status().membership().equals(members)) {
+                        position.accept(decided.position());
+                    }
+                });
     }
 }

@@ -253,12 +253,11 @@ public final class NestedNode implements AutoCloseable {
         return CompletableFuture.allOf(
                 node.openGroups().stream()
                         .filter(group -> !group.isAsleep())
-                        .map(
-                                group ->
-                                        group.engine()
-                                                .handOver()
-                                                .handle((done, failure) -> group)
-                                                .toCompletableFuture())
+                        .map(group ->
+                                group.engine()
+                                        .handOver()
+                                        .handle((done, failure) -> group)
+                                        .toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new));
     }
 

@@ -159,12 +159,11 @@ final class NodeLoop {
 
     private void onLoop(Runnable task) {
         node.control()
-                .loop(
-                        () -> {
-                            if (!isStopped) {
-                                task.run();
-                            }
-                        });
+                .loop(() -> {
+                    if (!isStopped) {
+                        task.run();
+                    }
+                });
     }
 
     /** Passes a message to its group, on a thread of the transport. */
@@ -178,10 +177,8 @@ final class NodeLoop {
     /** Passes on the messages of a bundle, which their groups then handle in one pass. */
     private void routeAll(Channel channel, Envelope bundle) {
         try {
-            Burst.run(
-                    () ->
-                            Bundle.decode(
-                                    bundle.payload(), message -> route(channel, bundle, message)));
+            Burst.run(() ->
+                    Bundle.decode(bundle.payload(), message -> route(channel, bundle, message)));
         } catch (IllegalArgumentException e) {
             LOG.warn("node {} sent an invalid message: {}", bundle.from(), e.getMessage());
         }

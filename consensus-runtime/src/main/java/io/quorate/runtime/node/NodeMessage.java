@@ -304,10 +304,9 @@ sealed interface NodeMessage {
                                             Lineage.readFrom(in),
                                             Fields.members(in).stream()
                                                     .findFirst()
-                                                    .orElseThrow(
-                                                            () ->
-                                                                    new IllegalArgumentException(
-                                                                            "no learner")));
+                                                    .orElseThrow(() ->
+                                                            new IllegalArgumentException(
+                                                                    "no learner")));
                             case 2 ->
                                     new Granted(
                                             in.readLong(),

@@ -128,13 +128,12 @@ final class SharedHost implements GroupHost {
     @Override
     public void releaseFollowers(List<NodeId> followers) {
         node.control()
-                .loop(
-                        () ->
-                                followers.stream()
-                                        .filter(follower -> leading.get() == null)
-                                        .map(node.peers()::get)
-                                        .filter(Objects::nonNull)
-                                        .forEach(peer -> peer.release(group)));
+                .loop(() ->
+                        followers.stream()
+                                .filter(follower -> leading.get() == null)
+                                .map(node.peers()::get)
+                                .filter(Objects::nonNull)
+                                .forEach(peer -> peer.release(group)));
     }
 
     @Override

@@ -205,15 +205,14 @@ public final class SharedRepair {
                             .orElseGet(CompletableFuture::allOf);
             CompletableFuture<Void> repaired = new CompletableFuture<>();
             fetched.thenRun(() -> finish(log, repair, repaired))
-                    .whenComplete(
-                            (done, failure) -> {
-                                repair.close();
-                                if (failure == null) {
-                                    repaired.complete(null);
-                                } else {
-                                    repaired.completeExceptionally(failure);
-                                }
-                            });
+                    .whenComplete((done, failure) -> {
+                        repair.close();
+                        if (failure == null) {
+                            repaired.complete(null);
+                        } else {
+                            repaired.completeExceptionally(failure);
+                        }
+                    });
             repaired.whenComplete((done, failure) -> fetched.cancel(false));
             return repaired;
         } catch (ConsensusException e) {
@@ -230,12 +229,11 @@ public final class SharedRepair {
                         missing,
                         members,
                         (peers, progress) -> scrubber.fetchCommands(repair, peers, progress))
-                .orElseThrow(
-                        () ->
-                                node.storage()
-                                        .corrupt(
-                                                "group %d lacks %s, and has no other member; salvage its data, and destroy it"
-                                                        .formatted(replica.group(), missing)));
+                .orElseThrow(() ->
+                        node.storage()
+                                .corrupt(
+                                        "group %d lacks %s, and has no other member; salvage its data, and destroy it"
+                                                .formatted(replica.group(), missing)));
     }
 
     private synchronized void finish(int log, GapRepair repair, CompletableFuture<Void> outcome) {
@@ -267,23 +265,18 @@ public final class SharedRepair {
             if (store.isDamaged()) {
                 List<Member> members = new ArrayList<>(replica.founding().members());
                 logs.format(log)
-                        .ifPresent(
-                                format ->
-                                        format.memberships(List.of(), store.current())
-                                                .forEach(
-                                                        membership ->
-                                                                members.addAll(
-                                                                        membership.members())));
+                        .ifPresent(format ->
+                                format.memberships(List.of(), store.current())
+                                        .forEach(membership ->
+                                                members.addAll(membership.members())));
                 return logs.format(log)
-                        .flatMap(
-                                format ->
-                                        fetch(
-                                                replica.group(),
-                                                "a snapshot, since its own is damaged",
-                                                members,
-                                                (peers, progress) ->
-                                                        scrubber.fetchSnapshot(
-                                                                log, peers, progress)));
+                        .flatMap(format ->
+                                fetch(
+                                        replica.group(),
+                                        "a snapshot, since its own is damaged",
+                                        members,
+                                        (peers, progress) ->
+                                                scrubber.fetchSnapshot(log, peers, progress)));
             }
         }
         return Optional.empty();

@@ -76,11 +76,9 @@ public final class StoppedNode implements AutoCloseable {
         StoredReplica replica = entry(group);
         Map<Integer, String> engines = new TreeMap<>();
         replica.enginesByLog()
-                .forEach(
-                        (name, engine) ->
-                                engines.put(
-                                        replica.logs().getOrDefault(name, SharedStorage.UNUSED),
-                                        engine));
+                .forEach((name, engine) ->
+                        engines.put(
+                                replica.logs().getOrDefault(name, SharedStorage.UNUSED), engine));
         return engines;
     }
 

@@ -150,17 +150,16 @@ final class WakeScheduler {
         List<HostedGroup> urgent = new ArrayList<>();
         List<HostedGroup> others = new ArrayList<>();
         List<HostedGroup> waiting = new ArrayList<>();
-        watch.visit(
-                number -> {
-                    HostedGroup group = groups.get(number);
-                    return group != null
-                            && switch (needOf(group, nowNanos)) {
-                                case NOW -> urgent.add(group);
-                                case AFTER_OTHERS -> others.add(group);
-                                case WAITING -> waiting.add(group);
-                                case NONE -> false;
-                            };
-                });
+        watch.visit(number -> {
+            HostedGroup group = groups.get(number);
+            return group != null
+                    && switch (needOf(group, nowNanos)) {
+                        case NOW -> urgent.add(group);
+                        case AFTER_OTHERS -> others.add(group);
+                        case WAITING -> waiting.add(group);
+                        case NONE -> false;
+                    };
+        });
         // Another node is the preferred one to start these groups' elections, and wakes them in
         // ascending order. This node starts from the other end, so that the two rarely pick the
         // same group.

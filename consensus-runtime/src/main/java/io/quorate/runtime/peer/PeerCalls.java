@@ -144,12 +144,11 @@ public final class PeerCalls implements AutoCloseable {
             answer.completeExceptionally(new ConsensusError.Closed().asException());
         }
         Bytes payload =
-                Fields.write(
-                        out -> {
-                            out.writeLong(id.number);
-                            out.writeUTF(topic);
-                            Fields.bytes(out, request);
-                        });
+                Fields.write(out -> {
+                    out.writeLong(id.number);
+                    out.writeUTF(topic);
+                    Fields.bytes(out, request);
+                });
         long startNanos = lanes.nanoTime();
         lanes.loop(
                 isRepeated
@@ -204,11 +203,10 @@ public final class PeerCalls implements AutoCloseable {
                 && envelope.to().equals(route.self)
                 && unread.get() < UNREAD_MAX) {
             unread.incrementAndGet();
-            lanes.loop(
-                    () -> {
-                        unread.decrementAndGet();
-                        receive(envelope.from(), envelope.kind(), envelope.payload());
-                    });
+            lanes.loop(() -> {
+                unread.decrementAndGet();
+                receive(envelope.from(), envelope.kind(), envelope.payload());
+            });
         }
     }
 
@@ -274,15 +272,14 @@ public final class PeerCalls implements AutoCloseable {
 
     private void reply(CallId id, String topic, Bytes answer, @Nullable Throwable failure) {
         Bytes payload =
-                Fields.write(
-                        out -> {
-                            out.writeLong(id.number);
-                            if (failure == null) {
-                                Fields.bytes(out, answer);
-                            } else {
-                                ErrorCodec.write(errorOf(failure), out);
-                            }
-                        });
+                Fields.write(out -> {
+                    out.writeLong(id.number);
+                    if (failure == null) {
+                        Fields.bytes(out, answer);
+                    } else {
+                        ErrorCodec.write(errorOf(failure), out);
+                    }
+                });
         if (payload.size() > SMALL_BYTES_MAX) {
             served.remove(id);
         }
@@ -310,9 +307,7 @@ public final class PeerCalls implements AutoCloseable {
             route.transport.unlisten(route.number);
         }
         open.values()
-                .forEach(
-                        answer ->
-                                answer.completeExceptionally(
-                                        new ConsensusError.Closed().asException()));
+                .forEach(answer ->
+                        answer.completeExceptionally(new ConsensusError.Closed().asException()));
     }
 }

@@ -78,15 +78,12 @@ final class Balancing {
 
     private Optional<Step> best(StepFinder steps, double tolerance) {
         return nodes.stream()
-                .flatMap(
-                        from ->
-                                nodes.stream()
-                                        .filter(
-                                                to ->
-                                                        to.is(Site.State.OPEN)
-                                                                && from.load - to.load
-                                                                        > tolerance * from.load)
-                                        .flatMap(to -> steps.between(from, to, tolerance)))
+                .flatMap(from ->
+                        nodes.stream()
+                                .filter(to ->
+                                        to.is(Site.State.OPEN)
+                                                && from.load - to.load > tolerance * from.load)
+                                .flatMap(to -> steps.between(from, to, tolerance)))
                 .min(Step.BEST_FIRST);
     }
 
@@ -102,23 +99,19 @@ final class Balancing {
         double most = from.load - to.load - least;
         return allowed(from, to)
                 .filter(group -> group.weight > least)
-                .flatMap(
-                        group ->
-                                allowed(to, from)
-                                        .filter(
-                                                back ->
-                                                        group.weight - back.weight > least
-                                                                && group.weight - back.weight
-                                                                        < most)
-                                        .map(back -> new Step(from, to, group, Optional.of(back))));
+                .flatMap(group ->
+                        allowed(to, from)
+                                .filter(back ->
+                                        group.weight - back.weight > least
+                                                && group.weight - back.weight < most)
+                                .map(back -> new Step(from, to, group, Optional.of(back))));
     }
 
     private Stream<Group> allowed(Node from, Node to) {
         return from.groups.stream()
-                .filter(
-                        group ->
-                                movable.contains(group)
-                                        && to.canTake(group)
-                                        && group.spreadGain(from, to) >= 0);
+                .filter(group ->
+                        movable.contains(group)
+                                && to.canTake(group)
+                                && group.spreadGain(from, to) >= 0);
     }
 }

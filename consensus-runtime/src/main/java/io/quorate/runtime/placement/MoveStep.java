@@ -79,10 +79,9 @@ final class MoveStep {
     private CompletionStage<Result> withCurrentPlan() {
         Holding before = replicas.holding(group);
         return plan.read(group)
-                .thenCompose(
-                        current ->
-                                current.map(wanted -> follow(wanted, before))
-                                        .orElseGet(MoveStep::unchanged));
+                .thenCompose(current ->
+                        current.map(wanted -> follow(wanted, before))
+                                .orElseGet(MoveStep::unchanged));
     }
 
     private CompletionStage<Result> follow(Assignment wanted, Holding before) {
@@ -180,10 +179,9 @@ final class MoveStep {
         List<NodeId> voters = confirmed.members().voters();
         Optional<NodeId> leaving =
                 voters.stream()
-                        .filter(
-                                voter ->
-                                        voters.size() >= wanted.nodes().size()
-                                                && !wanted.nodes().contains(voter))
+                        .filter(voter ->
+                                voters.size() >= wanted.nodes().size()
+                                        && !wanted.nodes().contains(voter))
                         .min(Comparator.comparing(node::isUp));
         List<Member> after =
                 confirmed.members().members().stream()
@@ -199,10 +197,9 @@ final class MoveStep {
         boolean isComplete = members.voters().containsAll(wanted.nodes());
         List<Member> kept =
                 members.members().stream()
-                        .filter(
-                                member ->
-                                        wanted.nodes().contains(member.id())
-                                                || (member.isVoter() && !isComplete))
+                        .filter(member ->
+                                wanted.nodes().contains(member.id())
+                                        || (member.isVoter() && !isComplete))
                         .toList();
         if (!kept.equals(members.members())) {
             return changed(node.changeMembers(confirmed, kept));

@@ -152,10 +152,8 @@ public final class ReplicaMover {
                 Optional.ofNullable(failure)
                         .map(FutureFailure::of)
                         .filter(cause -> !hasLostRace(cause))
-                        .map(
-                                cause ->
-                                        Objects.requireNonNullElse(
-                                                cause.getMessage(), cause.toString()));
+                        .map(cause ->
+                                Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
         if (failure != null) {
             LOG.debug("node {} will repeat a step of group {}", node.self(), group, failure);
         }

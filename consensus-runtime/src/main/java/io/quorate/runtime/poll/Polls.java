@@ -83,16 +83,14 @@ public final class Polls implements AutoCloseable {
             Supplier<CompletionStage<Optional<T>>> attempt,
             Supplier<ConsensusException> timedOut) {
         long deadline = nanoTime() + timeout.toNanos();
-        return start(
-                () ->
-                        attempt.get()
-                                .thenApply(
-                                        value -> {
-                                            if (value.isEmpty() && nanoTime() - deadline >= 0) {
-                                                throw timedOut.get();
-                                            }
-                                            return value;
-                                        }));
+        return start(() ->
+                attempt.get()
+                        .thenApply(value -> {
+                            if (value.isEmpty() && nanoTime() - deadline >= 0) {
+                                throw timedOut.get();
+                            }
+                            return value;
+                        }));
     }
 
     private <T> CompletableFuture<T> start(Supplier<CompletionStage<Optional<T>>> attempt) {
@@ -107,16 +105,15 @@ public final class Polls implements AutoCloseable {
         }
         CompletableFuture.completedFuture(poll.attempt)
                 .thenCompose(Supplier::get)
-                .whenComplete(
-                        (value, failure) -> {
-                            if (failure != null) {
-                                poll.result.completeExceptionally(failureOf(failure));
-                            } else if (value.isPresent()) {
-                                poll.result.complete(value.get());
-                            } else if (!postpone(poll)) {
-                                poll.result.completeExceptionally(overloaded());
-                            }
-                        });
+                .whenComplete((value, failure) -> {
+                    if (failure != null) {
+                        poll.result.completeExceptionally(failureOf(failure));
+                    } else if (value.isPresent()) {
+                        poll.result.complete(value.get());
+                    } else if (!postpone(poll)) {
+                        poll.result.completeExceptionally(overloaded());
+                    }
+                });
     }
 
     private synchronized boolean postpone(Poll<?> poll) {

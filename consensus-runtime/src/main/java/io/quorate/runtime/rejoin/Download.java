@@ -82,15 +82,13 @@ final class Download implements AutoCloseable {
                         RejoinMessages.CHUNK,
                         new Chunk(position, offset).encode(),
                         CHUNK_TIMEOUT)
-                .whenComplete(
-                        (bytes, failure) -> {
-                            if (failure == null) {
-                                advance(new Answer(position, offset, bytes));
-                            } else if (PeerCalls.errorOf(failure)
-                                    instanceof ConsensusError.Invalid) {
-                                published.completeExceptionally(NotReceived.from(peer, failure));
-                            }
-                        });
+                .whenComplete((bytes, failure) -> {
+                    if (failure == null) {
+                        advance(new Answer(position, offset, bytes));
+                    } else if (PeerCalls.errorOf(failure) instanceof ConsensusError.Invalid) {
+                        published.completeExceptionally(NotReceived.from(peer, failure));
+                    }
+                });
     }
 
     private void advance(@Nullable Answer answer) {

@@ -145,36 +145,26 @@ public final class JoinPointSource implements AutoCloseable {
         // Giving the same snapshot again lets a download resume.
         boolean isRecent = stored().filter(own -> own.position() >= request.position()).isPresent();
         CompletionStage<?> taken = isRecent ? CompletableFuture.allOf() : engine.snapshot();
-        return taken.thenApply(
-                any -> {
-                    Given snapshot =
-                            stored().orElseThrow(() -> invalid("it could not take a snapshot yet"));
-                    LOG.info(
-                            "node {} gets the snapshot at position {} to be rebuilt",
-                            node,
-                            snapshot.position());
-                    given.put(node, snapshot);
-                    return Fields.write(out -> out.writeLong(snapshot.position()));
-                });
+        return taken.thenApply(any -> {
+            Given snapshot =
+                    stored().orElseThrow(() -> invalid("it could not take a snapshot yet"));
+            LOG.info(
+                    "node {} gets the snapshot at position {} to be rebuilt",
+                    node,
+                    snapshot.position());
+            given.put(node, snapshot);
+            return Fields.write(out -> out.writeLong(snapshot.position()));
+        });
     }
 
     private Optional<Given> stored() {
         return engine.generation()
-                .flatMap(
-                        serving -> {
-                            SnapshotStore store = engine.snapshots(serving);
-                            return store.current()
-                                    .filter(
-                                            info ->
-                                                    info.position() > serving.start()
-                                                            && !store.isDamaged())
-                                    .map(
-                                            info ->
-                                                    new Given(
-                                                            serving,
-                                                            info.position(),
-                                                            Optional.empty()));
-                        });
+                .flatMap(serving -> {
+                    SnapshotStore store = engine.snapshots(serving);
+                    return store.current()
+                            .filter(info -> info.position() > serving.start() && !store.isDamaged())
+                            .map(info -> new Given(serving, info.position(), Optional.empty()));
+                });
     }
 
     private void requireNoDoubt() {

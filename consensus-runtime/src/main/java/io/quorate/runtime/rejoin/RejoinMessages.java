@@ -34,11 +34,10 @@ final class RejoinMessages {
     record Standing(boolean isLearner, Optional<Member> leader) {
 
         Bytes encode() {
-            return Fields.write(
-                    out -> {
-                        out.writeBoolean(isLearner);
-                        Fields.members(out, leader.stream().toList());
-                    });
+            return Fields.write(out -> {
+                out.writeBoolean(isLearner);
+                Fields.members(out, leader.stream().toList());
+            });
         }
 
         static Standing decode(Bytes bytes) {
@@ -52,11 +51,10 @@ final class RejoinMessages {
     record State(String history, long position) {
 
         Bytes encode() {
-            return Fields.write(
-                    out -> {
-                        out.writeUTF(history);
-                        out.writeLong(position);
-                    });
+            return Fields.write(out -> {
+                out.writeUTF(history);
+                out.writeLong(position);
+            });
         }
 
         static State decode(Bytes bytes) {
@@ -67,11 +65,10 @@ final class RejoinMessages {
     record Chunk(long position, long offset) implements ChunkRequest {
 
         Bytes encode() {
-            return Fields.write(
-                    out -> {
-                        out.writeLong(position);
-                        out.writeLong(offset);
-                    });
+            return Fields.write(out -> {
+                out.writeLong(position);
+                out.writeLong(offset);
+            });
         }
 
         static Chunk decode(Bytes bytes) {

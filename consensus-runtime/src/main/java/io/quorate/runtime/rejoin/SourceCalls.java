@@ -34,11 +34,10 @@ record SourceCalls(NodeId peer, String history, PeerCalls calls, Lanes lanes) {
             return newOffer();
         }
         return offerOf(begun.get())
-                .exceptionallyCompose(
-                        failure ->
-                                PeerCalls.errorOf(failure) instanceof ConsensusError.Timeout
-                                        ? notReceived(failure)
-                                        : newOffer());
+                .exceptionallyCompose(failure ->
+                        PeerCalls.errorOf(failure) instanceof ConsensusError.Timeout
+                                ? notReceived(failure)
+                                : newOffer());
     }
 
     private CompletionStage<Offer> newOffer() {
@@ -66,14 +65,13 @@ record SourceCalls(NodeId peer, String history, PeerCalls calls, Lanes lanes) {
                 () -> {
                     if (!call.isDone()) {
                         ask(RejoinMessages.STANDING, Bytes.utf8(history))
-                                .whenComplete(
-                                        (answer, failure) -> {
-                                            if (failure == null) {
-                                                watch(call);
-                                            } else {
-                                                call.completeExceptionally(failure);
-                                            }
-                                        });
+                                .whenComplete((answer, failure) -> {
+                                    if (failure == null) {
+                                        watch(call);
+                                    } else {
+                                        call.completeExceptionally(failure);
+                                    }
+                                });
                     }
                 });
     }
@@ -86,11 +84,10 @@ record SourceCalls(NodeId peer, String history, PeerCalls calls, Lanes lanes) {
     private CompletionStage<SnapshotInfo> streamAt(long position) {
         return ask(RejoinMessages.OFFER, new Chunk(position, 0).encode())
                 .thenApply(answer -> Fields.read(answer, Fields::snapshot))
-                .thenCompose(
-                        stream ->
-                                stream.isPresent()
-                                        ? CompletableFuture.completedStage(stream.get())
-                                        : pause().thenCompose(over -> streamAt(position)));
+                .thenCompose(stream ->
+                        stream.isPresent()
+                                ? CompletableFuture.completedStage(stream.get())
+                                : pause().thenCompose(over -> streamAt(position)));
     }
 
     private CompletionStage<Void> pause() {

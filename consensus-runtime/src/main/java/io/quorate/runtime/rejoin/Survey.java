@@ -119,12 +119,8 @@ final class Survey {
 
     private Optional<Standing> ofLeader() {
         return answers.entrySet().stream()
-                .filter(
-                        each ->
-                                each.getValue()
-                                        .leader()
-                                        .map(Member::id)
-                                        .equals(Optional.of(each.getKey())))
+                .filter(each ->
+                        each.getValue().leader().map(Member::id).equals(Optional.of(each.getKey())))
                 .map(Map.Entry::getValue)
                 .findFirst();
     }

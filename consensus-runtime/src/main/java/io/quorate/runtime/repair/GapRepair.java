@@ -112,18 +112,16 @@ public final class GapRepair implements AutoCloseable {
         @Override
         public List<Bytes> outlines(int log) {
             return LongStream.rangeClosed(gaps.firstLsn(), gaps.lastLsn())
-                    .mapToObj(
-                            lsn ->
-                                    storage.files()
-                                            .record(log, lsn)
-                                            .orElseThrow(
-                                                    () ->
-                                                            refusal(
-                                                                    "record "
-                                                                            + lsn
-                                                                            + " of log "
-                                                                            + log
-                                                                            + " is damaged")))
+                    .mapToObj(lsn ->
+                            storage.files()
+                                    .record(log, lsn)
+                                    .orElseThrow(() ->
+                                            refusal(
+                                                    "record "
+                                                            + lsn
+                                                            + " of log "
+                                                            + log
+                                                            + " is damaged")))
                     .map(format::outline)
                     .toList();
         }

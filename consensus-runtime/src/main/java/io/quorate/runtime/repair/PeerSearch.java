@@ -159,11 +159,10 @@ final class PeerSearch<P extends Missing> {
                 && found.fromLsn() == cursor.lsn) {
             storeCommands(cursor, found);
             found.snapshot()
-                    .filter(
-                            offer ->
-                                    !plan.isComplete()
-                                            && wantsSnapshot()
-                                            && offer.position() >= plan.snapshotMin())
+                    .filter(offer ->
+                            !plan.isComplete()
+                                    && wantsSnapshot()
+                                    && offer.position() >= plan.snapshotMin())
                     .ifPresent(offer -> onSnapshot(from, () -> begin(from, offer)));
         }
     }

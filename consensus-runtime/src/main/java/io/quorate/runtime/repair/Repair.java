@@ -102,17 +102,16 @@ public final class Repair implements AutoCloseable {
         }
         List<RepairPlan> plans = new ArrayList<>();
         holdings.formats()
-                .forEach(
-                        (log, format) ->
-                                plans.add(
-                                        new RepairPlan(
-                                                storage,
-                                                log,
-                                                directory
-                                                        .map(logs -> logs.stored(log).orElseThrow())
-                                                        .orElse(log),
-                                                format,
-                                                needsSnapshot(log, applied.orElse(0)))));
+                .forEach((log, format) ->
+                        plans.add(
+                                new RepairPlan(
+                                        storage,
+                                        log,
+                                        directory
+                                                .map(logs -> logs.stored(log).orElseThrow())
+                                                .orElse(log),
+                                        format,
+                                        needsSnapshot(log, applied.orElse(0)))));
         List<Member> newestFirst = new ArrayList<>(configured);
         plans.forEach(plan -> newestFirst.addAll(0, plan.members()));
         List<NodeId> peers = link.connect(newestFirst);

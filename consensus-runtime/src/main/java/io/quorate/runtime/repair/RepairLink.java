@@ -101,16 +101,14 @@ public final class RepairLink {
         long unreadBytesMax = transfers().windowBytesMax() + 4L * CHUNK_BYTES;
         transport.listen(
                 ReservedGroups.REPAIR,
-                EnvelopeListener.prompt(
-                        (channel, envelope) -> {
-                            if (envelope.cluster().equals(cluster)
-                                    && envelope.to().equals(self)
-                                    && unreadBytes.get() < unreadBytesMax) {
-                                unreadBytes.addAndGet(
-                                        UNREAD_OVERHEAD_BYTES + envelope.payload().size());
-                                lanes.loop(() -> read(envelope, receiver));
-                            }
-                        }));
+                EnvelopeListener.prompt((channel, envelope) -> {
+                    if (envelope.cluster().equals(cluster)
+                            && envelope.to().equals(self)
+                            && unreadBytes.get() < unreadBytesMax) {
+                        unreadBytes.addAndGet(UNREAD_OVERHEAD_BYTES + envelope.payload().size());
+                        lanes.loop(() -> read(envelope, receiver));
+                    }
+                }));
     }
 
     private void read(Envelope envelope, BiConsumer<NodeId, RepairMessage> receiver) {

@@ -92,14 +92,10 @@ final class RepairPlan implements DamagedStorage.Replacement, Missing {
             throw storage.refusal(String.valueOf(e.getMessage()));
         }
         missing.clear();
-        outlines.forEach(
-                outline ->
-                        CommandId.commandsIn(outline, format).keySet().stream()
-                                .filter(
-                                        id ->
-                                                !intactLsns.containsKey(id)
-                                                        && !fetched.containsKey(id))
-                                .forEach(missing::add));
+        outlines.forEach(outline ->
+                CommandId.commandsIn(outline, format).keySet().stream()
+                        .filter(id -> !intactLsns.containsKey(id) && !fetched.containsKey(id))
+                        .forEach(missing::add));
     }
 
     /**

@@ -133,13 +133,12 @@ final class RepairSource {
         }
         Map<CommandId, Bytes> commands = CommandId.commandsIn(record, format);
         commands.keySet()
-                .removeIf(
-                        id -> {
-                            Map.Entry<Long, Run> run = runs.floorEntry(id.position());
-                            return run == null
-                                    || run.getValue().last() < id.position()
-                                    || run.getValue().epoch() != id.epoch();
-                        });
+                .removeIf(id -> {
+                    Map.Entry<Long, Run> run = runs.floorEntry(id.position());
+                    return run == null
+                            || run.getValue().last() < id.position()
+                            || run.getValue().epoch() != id.epoch();
+                });
         return commands;
     }
 

@@ -226,11 +226,10 @@ public final class Scrubber implements AutoCloseable {
             Missing missing, List<NodeId> peers, Consumer<String> progress) {
         CompletableFuture<Void> fetched = new CompletableFuture<>();
         link.lanes()
-                .loop(
-                        () -> {
-                            fetches.put(new PeerSearch<>(missing, link, peers, progress), fetched);
-                            advanceFetches(search -> {});
-                        });
+                .loop(() -> {
+                    fetches.put(new PeerSearch<>(missing, link, peers, progress), fetched);
+                    advanceFetches(search -> {});
+                });
         return fetched;
     }
 
@@ -241,18 +240,17 @@ public final class Scrubber implements AutoCloseable {
     private void advanceFetches(FetchStep step) {
         fetches.values().removeIf(CompletableFuture::isDone);
         new LinkedHashMap<>(fetches)
-                .forEach(
-                        (search, fetched) -> {
-                            try {
-                                step.run(search);
-                                search.advance();
-                                if (search.plan().isComplete()) {
-                                    fetched.complete(null);
-                                }
-                            } catch (IOException | ConsensusException e) {
-                                fetched.completeExceptionally(e);
-                            }
-                        });
+                .forEach((search, fetched) -> {
+                    try {
+                        step.run(search);
+                        search.advance();
+                        if (search.plan().isComplete()) {
+                            fetched.complete(null);
+                        }
+                    } catch (IOException | ConsensusException e) {
+                        fetched.completeExceptionally(e);
+                    }
+                });
     }
 
     private void tick() {
@@ -320,17 +318,15 @@ public final class Scrubber implements AutoCloseable {
      */
     private void stopAfterSnapshot(ConsensusEngine engine, ConsensusError why, long before) {
         engine.snapshot()
-                .whenComplete(
-                        (position, failure) ->
-                                link.lanes()
-                                        .loop(
-                                                () -> {
-                                                    if (failure == null && position > before) {
-                                                        stopAfterSnapshot(engine, why, position);
-                                                    } else {
-                                                        stop(why);
-                                                    }
-                                                }));
+                .whenComplete((position, failure) ->
+                        link.lanes()
+                                .loop(() -> {
+                                    if (failure == null && position > before) {
+                                        stopAfterSnapshot(engine, why, position);
+                                    } else {
+                                        stop(why);
+                                    }
+                                }));
     }
 
     private void stop(ConsensusError why) {
@@ -368,9 +364,7 @@ public final class Scrubber implements AutoCloseable {
         link.close();
         source.close();
         fetches.values()
-                .forEach(
-                        fetched ->
-                                fetched.completeExceptionally(
-                                        new ConsensusError.Closed().asException()));
+                .forEach(fetched ->
+                        fetched.completeExceptionally(new ConsensusError.Closed().asException()));
     }
 }

@@ -62,12 +62,9 @@ public final class HostedReplicaRuntime implements ReplicaRuntime {
             return Optional.empty();
         }
         return enginesOf(factory)
-                .map(
-                        engines ->
-                                new ReplicaRepair(
-                                        new RepairableGroup(context, 0, engines),
-                                        storage,
-                                        context.node()));
+                .map(engines ->
+                        new ReplicaRepair(
+                                new RepairableGroup(context, 0, engines), storage, context.node()));
     }
 
     @Override

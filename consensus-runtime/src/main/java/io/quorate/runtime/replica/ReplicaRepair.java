@@ -52,12 +52,11 @@ final class ReplicaRepair implements ReplicaRuntime.LogRepair {
                             members,
                             transports::apply,
                             this::logProgress)
-                    .ifPresent(
-                            source ->
-                                    logRepaired(
-                                            damage.file()
-                                                    + " was damaged or missing, and the repair took "
-                                                    + source));
+                    .ifPresent(source ->
+                            logRepaired(
+                                    damage.file()
+                                            + " was damaged or missing, and the repair took "
+                                            + source));
         } catch (ConsensusException e) {
             if (e.error() instanceof ConsensusError.Corrupt) {
                 // Throw the error that names the damaged file, with the reason why it cannot be

@@ -95,10 +95,8 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
                     .asException();
         }
         return plan.backups()
-                .map(
-                        given ->
-                                BackupSchedulerProvider.open(
-                                        context.node(), context.directory(), given));
+                .map(given ->
+                        BackupSchedulerProvider.open(context.node(), context.directory(), given));
     }
 
     @Override
@@ -116,15 +114,14 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
 
     @Override
     public Optional<CompletionStage<?>> repair(ConsensusError.Corrupt damage) {
-        return repair.map(
-                found -> {
-                    found.repair(
-                            damage,
-                            plan.stateMachine().lastApplied(),
-                            plan.members().members(),
-                            plan.transports());
-                    return CompletableFuture.allOf();
-                });
+        return repair.map(found -> {
+            found.repair(
+                    damage,
+                    plan.stateMachine().lastApplied(),
+                    plan.members().members(),
+                    plan.transports());
+            return CompletableFuture.allOf();
+        });
     }
 
     @Override
@@ -215,13 +212,12 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
     private static List<Concern> dataLoss(Group group) {
         EngineStatus status = group.engine().status();
         return status.failure().filter(ConsensusError.Amnesia.class::isInstance).stream()
-                .map(
-                        lost ->
-                                new Concern(
-                                        "other-history",
-                                        "node " + status.node() + " has lost what it had stored",
-                                        "stop it, replace it, and then start it again",
-                                        "quorate cluster replace " + status.node()))
+                .map(lost ->
+                        new Concern(
+                                "other-history",
+                                "node " + status.node() + " has lost what it had stored",
+                                "stop it, replace it, and then start it again",
+                                "quorate cluster replace " + status.node()))
                 .toList();
     }
 

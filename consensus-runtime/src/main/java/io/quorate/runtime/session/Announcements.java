@@ -184,10 +184,8 @@ final class Announcements {
         // A replica that lags may not know of a member with an older build.
         if (hasHeardAll
                 && heard.values().stream()
-                        .allMatch(
-                                peer ->
-                                        peer.knowsOrder
-                                                && peer.membershipVersion <= membershipVersion)) {
+                        .allMatch(peer ->
+                                peer.knowsOrder && peer.membershipVersion <= membershipVersion)) {
             mayOrder = true;
         }
     }

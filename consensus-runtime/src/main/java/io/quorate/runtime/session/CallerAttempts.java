@@ -118,12 +118,11 @@ final class CallerAttempts {
             unsent = new ArrayList<>();
         }
         Route.View view = route.view(lanes.nanoTime());
-        Burst.run(
-                () -> {
-                    for (int from = 0; from < due.size(); ) {
-                        from += sendRun(due.subList(from, due.size()), view);
-                    }
-                });
+        Burst.run(() -> {
+            for (int from = 0; from < due.size(); ) {
+                from += sendRun(due.subList(from, due.size()), view);
+            }
+        });
     }
 
     /** Sends the first attempt with those that continue its {@link Run}, and counts them. */

@@ -106,31 +106,29 @@ public final class CallerRelay {
                                         tag)
                                 .encode();
         return admit(true, 0, () -> attempts.send(tag, 0, 0, open))
-                .thenApply(
-                        applied -> {
-                            if (applied.outcome().kind() != Outcome.Kind.OPENED) {
-                                throw new ConsensusError.Overloaded(
-                                                "the number of clients' sessions",
-                                                SessionTable.SESSIONS_MAX)
-                                        .asException();
-                            }
-                            return SessionTickets.of(nonce, applied.position());
-                        });
+                .thenApply(applied -> {
+                    if (applied.outcome().kind() != Outcome.Kind.OPENED) {
+                        throw new ConsensusError.Overloaded(
+                                        "the number of clients' sessions",
+                                        SessionTable.SESSIONS_MAX)
+                                .asException();
+                    }
+                    return SessionTickets.of(nonce, applied.position());
+                });
     }
 
     public CompletionStage<?> close(String user, String ticket) {
         long session = tickets.sessionOf(user, ticket);
         check(null, Bytes.EMPTY);
         return admit(false, 0, () -> sendClose(session))
-                .handle(
-                        (closed, failure) -> {
-                            if (failure != null
-                                    && CallerFailure.of(failure).code()
-                                            != CallerFailure.Code.SESSION_EXPIRED) {
-                                throw FutureFailure.unchecked(failure);
-                            }
-                            return true;
-                        });
+                .handle((closed, failure) -> {
+                    if (failure != null
+                            && CallerFailure.of(failure).code()
+                                    != CallerFailure.Code.SESSION_EXPIRED) {
+                        throw FutureFailure.unchecked(failure);
+                    }
+                    return true;
+                });
     }
 
     private CompletionStage<Applied> sendClose(long session) {
@@ -234,13 +232,12 @@ public final class CallerRelay {
         long excess = table.excessSession();
         if (excess != 0 && support.isReady() && isClosingExcess.compareAndSet(false, true)) {
             sendClose(excess)
-                    .whenComplete(
-                            (closed, failure) -> {
-                                isClosingExcess.set(false);
-                                if (failure == null) {
-                                    closeExcess();
-                                }
-                            });
+                    .whenComplete((closed, failure) -> {
+                        isClosingExcess.set(false);
+                        if (failure == null) {
+                            closeExcess();
+                        }
+                    });
         }
     }
 
@@ -298,15 +295,14 @@ public final class CallerRelay {
         }
         return replica.positions()
                 .await(Position.START)
-                .thenCompose(
-                        history -> {
-                            if (history instanceof ReadResult.Refused refused) {
-                                throw CallerFailure.unknown(
-                                        CallerFailure.Code.UNAVAILABLE, refused.error().message());
-                            }
-                            knowsHistory = true;
-                            return positioned(result, applied);
-                        });
+                .thenCompose(history -> {
+                    if (history instanceof ReadResult.Refused refused) {
+                        throw CallerFailure.unknown(
+                                CallerFailure.Code.UNAVAILABLE, refused.error().message());
+                    }
+                    knowsHistory = true;
+                    return positioned(result, applied);
+                });
     }
 
     // The annotation for format methods would be a further dependency.

@@ -65,16 +65,15 @@ final class CallerSupport {
         }
         // The read brings the members and the sessions up to date.
         return engine.read(ReadMode.LINEARIZABLE)
-                .thenCompose(
-                        read -> {
-                            if (read instanceof ReadResult.Refused refused) {
-                                return unavailable(refused.error().message());
-                            }
-                            if (!isOpening && !hasBegun()) {
-                                throw noSession();
-                            }
-                            return awaitNoObstacle();
-                        });
+                .thenCompose(read -> {
+                    if (read instanceof ReadResult.Refused refused) {
+                        return unavailable(refused.error().message());
+                    }
+                    if (!isOpening && !hasBegun()) {
+                        throw noSession();
+                    }
+                    return awaitNoObstacle();
+                });
     }
 
     /** An earlier attempt, or a copy that the network has made, may have found the session. */
@@ -92,10 +91,9 @@ final class CallerSupport {
                                     ? Optional.<Optional<String>>empty()
                                     : Optional.of(found);
                         })
-                .thenCompose(
-                        found ->
-                                found.map(CallerSupport::unavailable)
-                                        .orElse(CompletableFuture.completedStage(true)));
+                .thenCompose(found ->
+                        found.map(CallerSupport::unavailable)
+                                .orElse(CompletableFuture.completedStage(true)));
     }
 
     private static CompletionStage<Boolean> unavailable(String reason) {
@@ -115,11 +113,10 @@ final class CallerSupport {
                 .map(Member::id)
                 .filter(member -> !isSupportedBy(member, waitedNanos))
                 .findFirst()
-                .map(
-                        member ->
-                                "the group's first session of a client needs every member, and node "
-                                        + member
-                                        + " does not answer, or runs release 0.5.0 or an older one; start it with a newer one, or remove it");
+                .map(member ->
+                        "the group's first session of a client needs every member, and node "
+                                + member
+                                + " does not answer, or runs release 0.5.0 or an older one; start it with a newer one, or remove it");
     }
 
     /**

@@ -64,21 +64,20 @@ public final class ClientAddresses {
 
     /** The address of each member, or an empty text. Those that are up get a moment to answer. */
     public CompletionStage<Map<NodeId, String>> ofMembers() {
-        return polls.until(
-                waited -> {
-                    Membership members = engine.status().membership();
-                    if (waited < WAIT_NANOS
-                            && clocks.connected().stream()
-                                    .anyMatch(peer -> members.contains(peer) && !isFresh(peer))) {
-                        ask();
-                        return Optional.empty();
-                    }
-                    Map<NodeId, String> found = new LinkedHashMap<>();
-                    for (Member member : members.members()) {
-                        found.put(member.id(), clocks.announcements().clientAddressOf(member.id()));
-                    }
-                    return Optional.of(Collections.unmodifiableMap(found));
-                });
+        return polls.until(waited -> {
+            Membership members = engine.status().membership();
+            if (waited < WAIT_NANOS
+                    && clocks.connected().stream()
+                            .anyMatch(peer -> members.contains(peer) && !isFresh(peer))) {
+                ask();
+                return Optional.empty();
+            }
+            Map<NodeId, String> found = new LinkedHashMap<>();
+            for (Member member : members.members()) {
+                found.put(member.id(), clocks.announcements().clientAddressOf(member.id()));
+            }
+            return Optional.of(Collections.unmodifiableMap(found));
+        });
     }
 
     private boolean isFresh(NodeId peer) {

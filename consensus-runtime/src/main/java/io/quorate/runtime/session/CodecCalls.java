@@ -40,15 +40,14 @@ final class CodecCalls {
     record Answer(int version, Map<Integer, String> problems) {
 
         Bytes encode() {
-            return Fields.write(
-                    out -> {
-                        out.writeInt(version);
-                        out.writeInt(problems.size());
-                        for (Map.Entry<Integer, String> problem : problems.entrySet()) {
-                            out.writeInt(problem.getKey());
-                            out.writeUTF(problem.getValue());
-                        }
-                    });
+            return Fields.write(out -> {
+                out.writeInt(version);
+                out.writeInt(problems.size());
+                for (Map.Entry<Integer, String> problem : problems.entrySet()) {
+                    out.writeInt(problem.getKey());
+                    out.writeUTF(problem.getValue());
+                }
+            });
         }
 
         static Answer decode(Bytes bytes) {
@@ -94,10 +93,8 @@ final class CodecCalls {
                 (from, request) ->
                         CompletableFuture.completedFuture(commandsOf(request))
                                 .thenApplyAsync(all -> problemsOf(all, decoder, code), lanes::apply)
-                                .thenApply(
-                                        found ->
-                                                new Answer(announcements.ownVersion(), found)
-                                                        .encode()));
+                                .thenApply(found ->
+                                        new Answer(announcements.ownVersion(), found).encode()));
         announcements.onDecodingServed();
     }
 
@@ -137,13 +134,12 @@ final class CodecCalls {
     /** Returns the encoded {@link Answer}. Cancelling the result ends the call. */
     CompletableFuture<Bytes> ask(NodeId member, List<Bytes> commands, Duration timeout) {
         Bytes request =
-                Fields.write(
-                        out -> {
-                            out.writeInt(commands.size());
-                            for (Bytes command : commands) {
-                                Fields.bytes(out, command);
-                            }
-                        });
+                Fields.write(out -> {
+                    out.writeInt(commands.size());
+                    for (Bytes command : commands) {
+                        Fields.bytes(out, command);
+                    }
+                });
         return calls.call(member, TOPIC, request, timeout);
     }
 }

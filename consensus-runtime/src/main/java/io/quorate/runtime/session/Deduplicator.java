@@ -380,12 +380,9 @@ final class Deduplicator {
                         rows.timeRow(sessions.nowMillis(), context.needsContext())));
         for (SessionTable.Session session : sessions.sessions()) {
             captured.add(Map.entry(SessionRows.sessionKey(session.id()), session.encode()));
-            session.forEachOutcome(
-                    (outcome, sequence) ->
-                            captured.add(
-                                    Map.entry(
-                                            SessionRows.outcomeKey(session.id(), sequence),
-                                            outcome)));
+            session.forEachOutcome((outcome, sequence) ->
+                    captured.add(
+                            Map.entry(SessionRows.outcomeKey(session.id(), sequence), outcome)));
         }
         // There may be millions of keys and timers, so they are encoded later, off the apply
         // thread.

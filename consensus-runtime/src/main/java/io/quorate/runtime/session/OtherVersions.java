@@ -158,9 +158,7 @@ final class OtherVersions {
                         && members.members().stream()
                                 .map(Member::id)
                                 .filter(id -> heardVersionOf(id).isEmpty())
-                                .anyMatch(
-                                        id ->
-                                                isStarting(nowNanos)
-                                                        || isOther(table.get().versionOf(id)));
+                                .anyMatch(id ->
+                                        isStarting(nowNanos) || isOther(table.get().versionOf(id)));
     }
 }

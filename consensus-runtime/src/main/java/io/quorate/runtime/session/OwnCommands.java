@@ -35,12 +35,11 @@ final class OwnCommands implements Deduplicator.Listener, ReplicaPositions.Liste
         Submitter target = submitter;
         boolean isLarge = !link.isSentByAll(outcome);
         if (target != null && (isLarge || target.needsPositions(session))) {
-            reports.add(
-                    () -> {
-                        if (target.onApplied(session, sequence, outcome, position) || isLarge) {
-                            lanes.loop(() -> target.onOutcomes(Run.of(session, sequence, outcome)));
-                        }
-                    });
+            reports.add(() -> {
+                if (target.onApplied(session, sequence, outcome, position) || isLarge) {
+                    lanes.loop(() -> target.onOutcomes(Run.of(session, sequence, outcome)));
+                }
+            });
         }
     }
 

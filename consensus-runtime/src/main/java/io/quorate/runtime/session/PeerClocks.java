@@ -156,13 +156,12 @@ final class PeerClocks {
 
     private void send(NodeId peer, ForwardLink.Kind kind) {
         Bytes reading =
-                Fields.write(
-                        out -> {
-                            out.writeLong(readings.ownMillis());
-                            out.writeBoolean(lacksRows(context.self()));
-                            out.writeBoolean(wasBlankDecided());
-                            announcements.writeOwn(out);
-                        });
+                Fields.write(out -> {
+                    out.writeLong(readings.ownMillis());
+                    out.writeBoolean(lacksRows(context.self()));
+                    out.writeBoolean(wasBlankDecided());
+                    announcements.writeOwn(out);
+                });
         link.send(peer, kind, Run.of(0, 0, reading));
     }
 

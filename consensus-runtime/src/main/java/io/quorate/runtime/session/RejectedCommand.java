@@ -19,15 +19,14 @@ public record RejectedCommand(int index, Bytes result, long shedUpTo, Bytes comm
     private static final byte KIND = 12;
 
     public Bytes encode() {
-        return Fields.write(
-                out -> {
-                    out.writeLong(SessionCommand.MARK_BITS);
-                    out.writeByte(KIND);
-                    out.writeInt(index);
-                    Fields.bytes(out, result);
-                    out.writeLong(shedUpTo);
-                    Fields.bytes(out, command);
-                });
+        return Fields.write(out -> {
+            out.writeLong(SessionCommand.MARK_BITS);
+            out.writeByte(KIND);
+            out.writeInt(index);
+            Fields.bytes(out, result);
+            out.writeLong(shedUpTo);
+            Fields.bytes(out, command);
+        });
     }
 
     /** Whether a command that begins with {@link SessionCommand#MARK} is one of these. */

@@ -263,11 +263,10 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         if (first.isSet()) {
             clocks.announcements().onOrderBegun();
         }
-        deduplicator.setOrderListener(
-                position -> {
-                    first.set(position);
-                    clocks.announcements().onOrderBegun();
-                });
+        deduplicator.setOrderListener(position -> {
+            first.set(position);
+            clocks.announcements().onOrderBegun();
+        });
     }
 
     private void listenToCallers() {
@@ -404,12 +403,11 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         positions.start(engine);
         deduplicator.context().feed().start(lanes);
         link.listen(this::onRun);
-        engine.addListener(
-                event -> {
-                    if (event.kind() == EngineEvent.Kind.FAILED) {
-                        engine.status().failure().ifPresent(this::refuseReaders);
-                    }
-                });
+        engine.addListener(event -> {
+            if (event.kind() == EngineEvent.Kind.FAILED) {
+                engine.status().failure().ifPresent(this::refuseReaders);
+            }
+        });
         engine.status().failure().ifPresent(this::refuseReaders);
         // The peers would otherwise go by the room of its last announcement for seconds.
         deduplicator

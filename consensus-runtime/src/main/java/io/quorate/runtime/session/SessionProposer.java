@@ -72,13 +72,10 @@ final class SessionProposer {
     private void relayTogether(Run commands, Consumer<Run> callback) {
         propose(commands.bodies(), true, Set.of())
                 .thenAccept(results -> callback.accept(commands.answeredBy(outcomesOf(results))))
-                .exceptionally(
-                        failure -> {
-                            LOG.error(
-                                    "submitted commands have no outcome, and will time out",
-                                    failure);
-                            return null;
-                        });
+                .exceptionally(failure -> {
+                    LOG.error("submitted commands have no outcome, and will time out", failure);
+                    return null;
+                });
     }
 
     /**
@@ -97,20 +94,19 @@ final class SessionProposer {
         // A linearizable read brings the local state up to date. That state then shows whether the
         // group has already opened a session, or applied commands that were proposed without one.
         return engine.read(ReadMode.LINEARIZABLE)
-                .thenCompose(
-                        read -> {
-                            Optional<ConsensusError> obstacle =
-                                    read instanceof ReadResult.Refused refused
-                                            ? Optional.of(refused.error())
-                                            : obstacle(needsRows, unchecked)
-                                                    .map(ConsensusError.Invalid::new);
-                            return obstacle.isPresent()
-                                    ? CompletableFuture.completedStage(
-                                            Collections.nCopies(
-                                                    commands.size(),
-                                                    new ProposalResult.Refused(obstacle.get())))
-                                    : proposeChecked(commands, needsRows);
-                        });
+                .thenCompose(read -> {
+                    Optional<ConsensusError> obstacle =
+                            read instanceof ReadResult.Refused refused
+                                    ? Optional.of(refused.error())
+                                    : obstacle(needsRows, unchecked)
+                                            .map(ConsensusError.Invalid::new);
+                    return obstacle.isPresent()
+                            ? CompletableFuture.completedStage(
+                                    Collections.nCopies(
+                                            commands.size(),
+                                            new ProposalResult.Refused(obstacle.get())))
+                            : proposeChecked(commands, needsRows);
+                });
     }
 
     private CompletionStage<List<ProposalResult>> proposeChecked(

@@ -129,12 +129,11 @@ final class SessionRows implements SessionTable.Changes {
 
     /** Visits the rows of one kind. */
     static void forEach(Map<Bytes, Bytes> stored, byte kind, BiConsumer<Bytes, Bytes> visitor) {
-        stored.forEach(
-                (key, value) -> {
-                    if (key.get(0) == kind) {
-                        visitor.accept(key, value);
-                    }
-                });
+        stored.forEach((key, value) -> {
+            if (key.get(0) == kind) {
+                visitor.accept(key, value);
+            }
+        });
     }
 
     /** The rows of the {@link VersionTable} and the {@link StateVersion} among stored ones. */

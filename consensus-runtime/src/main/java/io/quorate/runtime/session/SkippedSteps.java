@@ -74,11 +74,10 @@ final class SkippedSteps {
     }
 
     private Bytes encode() {
-        return Fields.write(
-                out -> {
-                    last.writeTo(out);
-                    out.writeLong(shedUpTo);
-                });
+        return Fields.write(out -> {
+            last.writeTo(out);
+            out.writeLong(shedUpTo);
+        });
     }
 
     void load(Map<Bytes, Bytes> stored) {

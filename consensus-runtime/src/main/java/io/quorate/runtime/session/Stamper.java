@@ -70,13 +70,11 @@ final class Stamper {
             return engine.proposeAll(commands);
         }
         return polls.until(waited -> prepare(commands, requiresTimers, waited))
-                .<CompletionStage<List<ProposalResult>>>handle(
-                        (prepared, failure) ->
-                                failure == null
-                                        ? engine.proposeAll(prepared)
-                                        : CompletableFuture.completedStage(
-                                                Collections.nCopies(
-                                                        commands.size(), refusalOf(failure))))
+                .<CompletionStage<List<ProposalResult>>>handle((prepared, failure) ->
+                        failure == null
+                                ? engine.proposeAll(prepared)
+                                : CompletableFuture.completedStage(
+                                        Collections.nCopies(commands.size(), refusalOf(failure))))
                 .thenCompose(results -> results);
     }
 
@@ -187,13 +185,12 @@ final class Stamper {
     private void read(long epoch) {
         if (isReading.compareAndSet(false, true)) {
             engine.read(ReadMode.LINEARIZABLE)
-                    .thenAccept(
-                            read -> {
-                                if (read instanceof ReadResult.Ready) {
-                                    readEpoch = epoch;
-                                }
-                                isReading.set(false);
-                            });
+                    .thenAccept(read -> {
+                        if (read instanceof ReadResult.Ready) {
+                            readEpoch = epoch;
+                        }
+                        isReading.set(false);
+                    });
         }
     }
 }

@@ -58,11 +58,10 @@ record StateVersion(int number, int oldestReader) {
             return Optional.empty();
         }
         return Optional.of(
-                Fields.write(
-                        out -> {
-                            out.writeInt(number);
-                            out.writeInt(oldestReader);
-                        }));
+                Fields.write(out -> {
+                    out.writeInt(number);
+                    out.writeInt(oldestReader);
+                }));
     }
 
     /** Refuses a stored state that is too new for this version. */

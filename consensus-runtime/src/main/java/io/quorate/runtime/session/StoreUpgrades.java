@@ -122,10 +122,8 @@ final class StoreUpgrades {
             isProposing = true;
             engine.proposeAll(
                             pending.stream()
-                                    .map(
-                                            each ->
-                                                    new ContextCommand.Upgrade(stamp.get(), each)
-                                                            .encode())
+                                    .map(each ->
+                                            new ContextCommand.Upgrade(stamp.get(), each).encode())
                                     .toList())
                     .thenAccept(this::onResults);
         }

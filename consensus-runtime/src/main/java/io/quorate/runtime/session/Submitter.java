@@ -380,26 +380,24 @@ final class Submitter {
         if (open == null) {
             return;
         }
-        open.forEach(
-                (submission, sequence) -> {
-                    if (submission.lacksPosition()) {
-                        boolean wasAnswered = submission.isAnswered();
-                        submission.onRestored();
-                        if (wasAnswered) {
-                            open.retry(sequence, lanes.nanoTime());
-                        }
-                    }
-                });
+        open.forEach((submission, sequence) -> {
+            if (submission.lacksPosition()) {
+                boolean wasAnswered = submission.isAnswered();
+                submission.onRestored();
+                if (wasAnswered) {
+                    open.retry(sequence, lanes.nanoTime());
+                }
+            }
+        });
     }
 
     /** Schedules the commands that were late when a probe was sent, and that it has overtaken. */
     private static void retryLost(ClientSession open, long probedNanos, Route.View view) {
-        open.forEach(
-                (submission, sequence) -> {
-                    if (submission.wasLate(view.leader(), probedNanos)) {
-                        open.retry(sequence, view.atNanos());
-                    }
-                });
+        open.forEach((submission, sequence) -> {
+            if (submission.wasLate(view.leader(), probedNanos)) {
+                open.retry(sequence, view.atNanos());
+            }
+        });
     }
 
     private void onOpenOutcome(Outcome outcome, Route.View view) {

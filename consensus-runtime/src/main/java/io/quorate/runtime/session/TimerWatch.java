@@ -94,11 +94,10 @@ final class TimerWatch {
     private void fire(ContextCommand.Stamp stamp) {
         isFiring = true;
         engine.propose(new ContextCommand.Fire(stamp, FIRED_MAX).encode())
-                .thenAccept(
-                        result -> {
-                            isFiring = false;
-                            sleep(result instanceof ProposalResult.Decided ? 0 : RETRY_MILLIS);
-                        });
+                .thenAccept(result -> {
+                    isFiring = false;
+                    sleep(result instanceof ProposalResult.Decided ? 0 : RETRY_MILLIS);
+                });
     }
 
     private void sleep(long millis) {

@@ -84,15 +84,14 @@ final class VersionCheck {
         }
         reads.read(ReadMode.LINEARIZABLE)
                 .thenCompose(read -> afterRead(version, read))
-                .whenComplete(
-                        (allowed, failure) -> {
-                            byVersion.remove(version);
-                            if (failure == null) {
-                                fresh.result.complete(allowed);
-                            } else {
-                                fresh.result.completeExceptionally(failure);
-                            }
-                        });
+                .whenComplete((allowed, failure) -> {
+                    byVersion.remove(version);
+                    if (failure == null) {
+                        fresh.result.complete(allowed);
+                    } else {
+                        fresh.result.completeExceptionally(failure);
+                    }
+                });
         return fresh.result;
     }
 
@@ -126,10 +125,8 @@ final class VersionCheck {
         }
         List<NodeId> lacking =
                 members.stream()
-                        .filter(
-                                id ->
-                                        answerOf(id, waitedNanos).orElse(table.versionOf(id))
-                                                < version)
+                        .filter(id ->
+                                answerOf(id, waitedNanos).orElse(table.versionOf(id)) < version)
                         .toList();
         if (!lacking.isEmpty()) {
             refusedVersion = version;

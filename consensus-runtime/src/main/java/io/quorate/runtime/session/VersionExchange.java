@@ -138,14 +138,11 @@ final class VersionExchange {
             return;
         }
         engine.propose(new ContextCommand.Announce(time.getAsLong(), changes).encode())
-                .thenAccept(
-                        result -> {
-                            isRecording.set(false);
-                            alarm.ringWithin(
-                                    result instanceof ProposalResult.Decided
-                                            ? 0
-                                            : FIRST_PAUSE_NANOS);
-                        });
+                .thenAccept(result -> {
+                    isRecording.set(false);
+                    alarm.ringWithin(
+                            result instanceof ProposalResult.Decided ? 0 : FIRST_PAUSE_NANOS);
+                });
     }
 
     private SortedMap<NodeId, Integer> changes(EngineStatus status) {

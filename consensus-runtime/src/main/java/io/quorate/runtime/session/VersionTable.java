@@ -57,11 +57,10 @@ record VersionTable(int inUse, SortedMap<NodeId, Integer> announced) {
     }
 
     Bytes encode() {
-        return Fields.write(
-                out -> {
-                    out.writeInt(inUse);
-                    write(out, announced);
-                });
+        return Fields.write(out -> {
+            out.writeInt(inUse);
+            write(out, announced);
+        });
     }
 
     static void write(DataOutputStream out, SortedMap<NodeId, Integer> versions)

@@ -82,14 +82,13 @@ final class Versioning implements ReplicatedContext.Listener {
 
     void start() {
         context.setListener(this);
-        engine.addListener(
-                event -> {
-                    if (event.kind() == EngineEvent.Kind.LEADER_CHANGED
-                            || event.kind() == EngineEvent.Kind.ROLE_CHANGED
-                            || event.kind() == EngineEvent.Kind.MEMBERSHIP_CHANGED) {
-                        onGroupChanged();
-                    }
-                });
+        engine.addListener(event -> {
+            if (event.kind() == EngineEvent.Kind.LEADER_CHANGED
+                    || event.kind() == EngineEvent.Kind.ROLE_CHANGED
+                    || event.kind() == EngineEvent.Kind.MEMBERSHIP_CHANGED) {
+                onGroupChanged();
+            }
+        });
         onGroupChanged();
     }
 
@@ -175,17 +174,16 @@ final class Versioning implements ReplicatedContext.Listener {
             return;
         }
         codecs.check(submission.command())
-                .whenComplete(
-                        (passed, failure) -> {
-                            if (failure != null) {
-                                submission.fail(Polls.failureOf(failure));
-                            }
-                            submission.setUnchecked(false);
-                            // The commands of one batch are sent together.
-                            if (!Burst.atEnd(submitter::flush)) {
-                                submitter.flush();
-                            }
-                        });
+                .whenComplete((passed, failure) -> {
+                    if (failure != null) {
+                        submission.fail(Polls.failureOf(failure));
+                    }
+                    submission.setUnchecked(false);
+                    // The commands of one batch are sent together.
+                    if (!Burst.atEnd(submitter::flush)) {
+                        submitter.flush();
+                    }
+                });
     }
 
     /**
@@ -213,16 +211,15 @@ final class Versioning implements ReplicatedContext.Listener {
     /** Lets held commands go on once their check has passed, or fails them. */
     private static void release(
             List<Submission> held, CompletionStage<?> checked, Submitter submitter) {
-        checked.whenComplete(
-                (allowed, failure) -> {
-                    for (Submission submission : held) {
-                        if (failure != null) {
-                            submission.fail(Polls.failureOf(failure));
-                        }
-                        submission.setHeld(false);
-                    }
-                    submitter.flush();
-                });
+        checked.whenComplete((allowed, failure) -> {
+            for (Submission submission : held) {
+                if (failure != null) {
+                    submission.fail(Polls.failureOf(failure));
+                }
+                submission.setHeld(false);
+            }
+            submitter.flush();
+        });
     }
 
     /**

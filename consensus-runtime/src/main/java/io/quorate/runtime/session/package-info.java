@@ -19,7 +19,8 @@
  *       fires the timers of the {@code TimerTable}.
  *   <li>Versions: {@code Versioning} and {@code VersionExchange} keep the {@code VersionTable}
  *       true, and {@code VersionCheck} refuses a command until all members have its version. {@code
- *       CodecCheck} has the {@code OtherVersions} decode it first, by {@code CodecCalls}. {@code StoreUpgrades} proposes the migrations of a store once all members have them.
+ *       CodecCheck} has the {@code OtherVersions} decode it first, by {@code CodecCalls}. {@code
+ *       StoreUpgrades} proposes the migrations of a store once all members have them.
  *   <li>Positions and the feed have packages of their own, {@code position} and {@code feed}.
  *   <li>Remote callers: {@link CallerRelay} turns each {@link CallerCommand} into one of the {@code
  *       CallerAttempts}, once {@code CallerSupport} allows it. {@code CallerSessions} applies their

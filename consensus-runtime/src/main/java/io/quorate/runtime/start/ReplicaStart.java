@@ -276,15 +276,14 @@ public final class ReplicaStart<T> {
             CompletionStage<V> stage, Consumer<V> next, Consumer<RuntimeException> failed) {
         stage.whenCompleteAsync(
                 (value, failure) ->
-                        step(
-                                () -> {
-                                    parts.close();
-                                    if (failure == null) {
-                                        next.accept(value);
-                                    } else {
-                                        failed.accept(unchecked(failure));
-                                    }
-                                }),
+                        step(() -> {
+                            parts.close();
+                            if (failure == null) {
+                                next.accept(value);
+                            } else {
+                                failed.accept(unchecked(failure));
+                            }
+                        }),
                 environment.steps());
     }
 

@@ -180,11 +180,10 @@ public final class SharedStorage implements AutoCloseable {
     public void awaitDurable(int log) {
         if (!wal.records(log).map(wal::awaitDurable).orElse(true)) {
             throw failure()
-                    .orElseGet(
-                            () ->
-                                    new ConsensusError.DiskFull(
-                                            files.disk().description()
-                                                    + " has no space for the next segment of the log"))
+                    .orElseGet(() ->
+                            new ConsensusError.DiskFull(
+                                    files.disk().description()
+                                            + " has no space for the next segment of the log"))
                     .asException();
         }
     }

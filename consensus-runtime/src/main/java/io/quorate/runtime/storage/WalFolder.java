@@ -23,10 +23,8 @@ public final class WalFolder {
     /** Whether the folder has any file of a storage. */
     public static boolean hasStorage(Path folder) throws IOException {
         return names(folder).stream()
-                .anyMatch(
-                        name ->
-                                WalFiles.isOurs(name)
-                                        && !name.endsWith(AtomicFile.TEMPORARY_SUFFIX));
+                .anyMatch(name ->
+                        WalFiles.isOurs(name) && !name.endsWith(AtomicFile.TEMPORARY_SUFFIX));
     }
 
     private static List<String> names(Path folder) throws IOException {

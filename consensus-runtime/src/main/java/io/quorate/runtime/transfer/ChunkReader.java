@@ -108,10 +108,8 @@ public final class ChunkReader {
     private boolean isLongRepetition(Answer answer) {
         return answer.end - answer.offset > setup.chunkBytes
                 && waiting.stream()
-                        .anyMatch(
-                                other ->
-                                        other.range.offset() <= answer.offset
-                                                && answer.offset < other.end);
+                        .anyMatch(other ->
+                                other.range.offset() <= answer.offset && answer.offset < other.end);
     }
 
     private void schedule(Answer answer) {

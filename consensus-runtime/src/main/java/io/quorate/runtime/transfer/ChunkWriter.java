@@ -75,18 +75,17 @@ public final class ChunkWriter {
     }
 
     void open() throws IOException {
-        lane.run(
-                () -> {
-                    draft = store.receive(snapshot);
-                    long size = draft().size();
-                    check(
-                            size <= snapshot.size(),
-                            "a transfer resumes after byte %d of a snapshot of %d bytes",
-                            size,
-                            snapshot.size());
-                    resumedBytes = size;
-                    await();
-                });
+        lane.run(() -> {
+            draft = store.receive(snapshot);
+            long size = draft().size();
+            check(
+                    size <= snapshot.size(),
+                    "a transfer resumes after byte %d of a snapshot of %d bytes",
+                    size,
+                    snapshot.size());
+            resumedBytes = size;
+            await();
+        });
     }
 
     private SnapshotStore.Draft draft() {
@@ -95,16 +94,15 @@ public final class ChunkWriter {
 
     void write(long offset, Bytes bytes) throws IOException {
         unwrittenBytes.addAndGet(bytes.size());
-        lane.run(
-                () -> {
-                    unwrittenBytes.addAndGet(-bytes.size());
-                    bytes.writeTo(draft().out());
-                    check(
-                            draft().size() == offset + bytes.size(),
-                            "a chunk that ends at byte %d was written, but the snapshot has %d bytes",
-                            offset + bytes.size(),
-                            draft().size());
-                });
+        lane.run(() -> {
+            unwrittenBytes.addAndGet(-bytes.size());
+            bytes.writeTo(draft().out());
+            check(
+                    draft().size() == offset + bytes.size(),
+                    "a chunk that ends at byte %d was written, but the snapshot has %d bytes",
+                    offset + bytes.size(),
+                    draft().size());
+        });
     }
 
     /**
@@ -112,22 +110,21 @@ public final class ChunkWriter {
      * Replacing the newer one would leave a gap, since the log may already be released up to it.
      */
     void publish() throws IOException {
-        lane.run(
-                () -> {
-                    if (storedPosition() > snapshot.position()) {
-                        draft().discard();
-                    } else {
-                        draft().publish();
-                    }
-                    close();
-                    check(
-                            storedPosition() >= snapshot.position(),
-                            "a snapshot at position %d was fetched, but the stored one is at %d",
-                            snapshot.position(),
-                            storedPosition());
-                    isPublished = true;
-                    await();
-                });
+        lane.run(() -> {
+            if (storedPosition() > snapshot.position()) {
+                draft().discard();
+            } else {
+                draft().publish();
+            }
+            close();
+            check(
+                    storedPosition() >= snapshot.position(),
+                    "a snapshot at position %d was fetched, but the stored one is at %d",
+                    snapshot.position(),
+                    storedPosition());
+            isPublished = true;
+            await();
+        });
     }
 
     private long storedPosition() {

@@ -127,12 +127,11 @@ public final class SnapshotSource {
             return null;
         }
         // A peer may repair thousands of groups, one after the other.
-        closeIf(
-                (other, use) ->
-                        other.equals(transfer)
-                                || (other.peer.equals(transfer.peer)
-                                        && use.end == use.reader.snapshot().size()
-                                        && use.reader.isIdle()));
+        closeIf((other, use) ->
+                other.equals(transfer)
+                        || (other.peer.equals(transfer.peer)
+                                && use.end == use.reader.snapshot().size()
+                                && use.reader.isIdle()));
         try {
             return new ChunkReader(transfer.peer, store, snapshot, setup);
         } catch (IOException replaced) {
@@ -152,13 +151,12 @@ public final class SnapshotSource {
 
     private void closeIf(BiPredicate<Transfer, Use> which) {
         new LinkedHashMap<>(uses)
-                .forEach(
-                        (transfer, use) -> {
-                            if (which.test(transfer, use)) {
-                                uses.remove(transfer);
-                                use.reader.close();
-                            }
-                        });
+                .forEach((transfer, use) -> {
+                    if (which.test(transfer, use)) {
+                        uses.remove(transfer);
+                        use.reader.close();
+                    }
+                });
     }
 
     /** Closes all readers. */

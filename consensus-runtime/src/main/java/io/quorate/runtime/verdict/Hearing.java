@@ -162,12 +162,11 @@ record Hearing(EngineStatus status, Peers peers) {
 
     /** The members that an operator can give up on. */
     List<NodeId> silent() {
-        return others(
-                id -> {
-                    Testimony testimony = peers.testimony(id);
-                    return testimony == null
-                            ? peers.contact(id) == Peers.Contact.SILENT
-                            : testimony.hasStopped();
-                });
+        return others(id -> {
+            Testimony testimony = peers.testimony(id);
+            return testimony == null
+                    ? peers.contact(id) == Peers.Contact.SILENT
+                    : testimony.hasStopped();
+        });
     }
 }

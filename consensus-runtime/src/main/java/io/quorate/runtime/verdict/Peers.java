@@ -101,16 +101,14 @@ final class Peers {
         Peer peer = peer(id);
         long number = ++peer.asked;
         Bytes question =
-                Fields.write(
-                        out -> {
-                            newest.get().writeTo(out);
-                            out.writeBoolean(hasNews);
-                        });
+                Fields.write(out -> {
+                    newest.get().writeTo(out);
+                    out.writeBoolean(hasNews);
+                });
         calls.call(id, TOPIC, question, TIMEOUT)
                 .thenApply(Testimony::decode)
-                .whenComplete(
-                        (answer, failure) ->
-                                lane.execute(() -> onEnd(peer, number, answer, failure)));
+                .whenComplete((answer, failure) ->
+                        lane.execute(() -> onEnd(peer, number, answer, failure)));
     }
 
     private void onEnd(

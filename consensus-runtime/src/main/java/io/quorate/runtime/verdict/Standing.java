@@ -118,12 +118,11 @@ final class Standing {
 
     /** A snapshot may have taken the state past its failure, and past its report. */
     void onRestored() {
-        change(
-                old -> {
-                    Undo.Failure failure = old.failure();
-                    boolean isPassed = failure != null && failure.step().position() <= position;
-                    return new Permit(old.docket(), old.isInformed(), isPassed ? null : failure);
-                });
+        change(old -> {
+            Undo.Failure failure = old.failure();
+            boolean isPassed = failure != null && failure.step().position() <= position;
+            return new Permit(old.docket(), old.isInformed(), isPassed ? null : failure);
+        });
     }
 
     /** Completes once the permit is no longer the one that has held decisions. */
@@ -158,12 +157,11 @@ final class Standing {
     }
 
     void setDocket(Docket next) {
-        change(
-                old -> {
-                    ahead.addAll(newsIn(next));
-                    passVerdicts();
-                    return new Permit(next, old.isInformed(), old.failure());
-                });
+        change(old -> {
+            ahead.addAll(newsIn(next));
+            passVerdicts();
+            return new Permit(next, old.isInformed(), old.failure());
+        });
     }
 
     void onInformed() {

@@ -16,13 +16,12 @@ import io.quorate.runtime.support.Fields;
 record Testimony(Docket docket, boolean isInformed, boolean knowsAsker, boolean hasStopped) {
 
     Bytes encode() {
-        return Fields.write(
-                out -> {
-                    docket.writeTo(out);
-                    out.writeBoolean(isInformed);
-                    out.writeBoolean(knowsAsker);
-                    out.writeBoolean(hasStopped);
-                });
+        return Fields.write(out -> {
+            docket.writeTo(out);
+            out.writeBoolean(isInformed);
+            out.writeBoolean(knowsAsker);
+            out.writeBoolean(hasStopped);
+        });
     }
 
     static Testimony decode(Bytes encoded) {

@@ -55,10 +55,8 @@ class BackupSourceTest {
     @Test
     void aCopyEndsWhenOthersHaveTakenTheSpace() {
         SpareSpace space = new SpareSpace(folder, () -> state.written == 0 ? SIZE : 0);
-        assertThatThrownBy(
-                        () ->
-                                BackupSource.copy(
-                                        ORIGIN, "raft", BackupSource.Content.of(state), space))
+        assertThatThrownBy(() ->
+                        BackupSource.copy(ORIGIN, "raft", BackupSource.Content.of(state), space))
                 .hasMessageStartingWith(folder + " has no space to spare");
         assertThat(state.written).isLessThan(SIZE / 2);
         assertThat(folder).isEmptyDirectory();

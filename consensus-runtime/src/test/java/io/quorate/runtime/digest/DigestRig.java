@@ -140,13 +140,10 @@ final class DigestRig {
                 Envelope envelope = (Envelope) given[1];
                 messages++;
                 Optional.ofNullable(nodes.get(envelope.to().value()))
-                        .ifPresent(
-                                to ->
-                                        to.loopAfter(
-                                                random.nextInt(3) * MILLI,
-                                                () ->
-                                                        to.listener.onEnvelope(
-                                                                Channel.MESSAGES, envelope)));
+                        .ifPresent(to ->
+                                to.loopAfter(
+                                        random.nextInt(3) * MILLI,
+                                        () -> to.listener.onEnvelope(Channel.MESSAGES, envelope)));
             }
             return true;
         }

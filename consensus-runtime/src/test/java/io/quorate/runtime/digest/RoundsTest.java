@@ -185,13 +185,11 @@ class RoundsTest {
 
         rig.run(Duration.ofSeconds(10));
         assertThat(result)
-                .isCompletedWithValueMatching(
-                        found ->
-                                found.members()
-                                        .get(2)
-                                        .detail()
-                                        .equals(
-                                                "it makes no progress while it writes its snapshot"));
+                .isCompletedWithValueMatching(found ->
+                        found.members()
+                                .get(2)
+                                .detail()
+                                .equals("it makes no progress while it writes its snapshot"));
         assertThat(rig.node(1).digests.progress()).isEmpty();
         ofEngine.close();
     }

@@ -11,11 +11,10 @@ class SharedRunTest {
 
     private final List<CompletableFuture<Integer>> runs = new ArrayList<>();
     private final SharedRun<Integer> shared =
-            new SharedRun<>(
-                    () -> {
-                        runs.add(new CompletableFuture<>());
-                        return runs.get(runs.size() - 1);
-                    });
+            new SharedRun<>(() -> {
+                runs.add(new CompletableFuture<>());
+                return runs.get(runs.size() - 1);
+            });
 
     private CompletableFuture<Integer> atLeast(int position) {
         return shared.request(result -> result >= position);

@@ -51,11 +51,10 @@ class ChangeWatchTest {
                         dual,
                         () ->
                                 dual.links().stream()
-                                        .map(
-                                                link ->
-                                                        ofOtherHistory.contains(link.peer())
-                                                                ? link.refused("other")
-                                                                : link)
+                                        .map(link ->
+                                                ofOtherHistory.contains(link.peer())
+                                                        ? link.refused("other")
+                                                        : link)
                                         .toList(),
                         () -> hasFailed,
                         lanes);

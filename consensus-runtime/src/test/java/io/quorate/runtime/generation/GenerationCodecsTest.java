@@ -172,11 +172,10 @@ class GenerationCodecsTest {
                         memberships(),
                         longs().list().ofSize(4),
                         texts())
-                .as(
-                        (number, engine, settings, members, n, origin) ->
-                                new Generation(
-                                        number, engine, settings, members, n.get(0), n.get(1),
-                                        n.get(2), n.get(3), origin));
+                .as((number, engine, settings, members, n, origin) ->
+                        new Generation(
+                                number, engine, settings, members, n.get(0), n.get(1), n.get(2),
+                                n.get(3), origin));
     }
 
     private static Arbitrary<Map<String, String>> settings() {
@@ -189,12 +188,11 @@ class GenerationCodecsTest {
                         nodes().list().uniqueElements().ofSize(2),
                         texts(),
                         Arbitraries.of(Member.Role.class))
-                .as(
-                        (version, ids, clientAddress, role) ->
-                                new Membership(
-                                        version,
-                                        List.of(
-                                                Member.voter(ids.get(0), "a"),
-                                                new Member(ids.get(1), "b", clientAddress, role))));
+                .as((version, ids, clientAddress, role) ->
+                        new Membership(
+                                version,
+                                List.of(
+                                        Member.voter(ids.get(0), "a"),
+                                        new Member(ids.get(1), "b", clientAddress, role))));
     }
 }

@@ -106,12 +106,11 @@ class SwitchableEngineTest {
                         Settings.defaults(providers.get("first")),
                         1);
         engine = SwitchableEngine.create(context, "first", engines);
-        engine.addListener(
-                event -> {
-                    if (event.detail().startsWith("served")) {
-                        served.complete(event.detail());
-                    }
-                });
+        engine.addListener(event -> {
+            if (event.detail().startsWith("served")) {
+                served.complete(event.detail());
+            }
+        });
         engine.start();
     }
 
@@ -343,11 +342,8 @@ class SwitchableEngineTest {
         objection = Optional.of("has a full disk");
         begin();
 
-        assertThatThrownBy(
-                        () ->
-                                in(
-                                        engine.changeEngine(EngineChange.to("next"))
-                                                .toCompletableFuture()))
+        assertThatThrownBy(() ->
+                        in(engine.changeEngine(EngineChange.to("next")).toCompletableFuture()))
                 .hasMessageContaining("node 1 has a full disk");
     }
 

@@ -209,10 +209,9 @@ final class GateRig implements AutoCloseable {
 
         private Optional<Node> reach(Member peer) {
             return Optional.ofNullable(node(redirects.getOrDefault(peer.address(), peer.address())))
-                    .filter(
-                            to ->
-                                    !cut.contains(name + "-" + to.name)
-                                            && !cut.contains(to.name + "-" + name));
+                    .filter(to ->
+                            !cut.contains(name + "-" + to.name)
+                                    && !cut.contains(to.name + "-" + name));
         }
 
         @Override

@@ -60,10 +60,9 @@ class HistoryGateTest {
         assertThat(first.gate.links()).noneMatch(PeerLink::connected);
         assertThat(rig.node("a3").logged)
                 .singleElement()
-                .satisfies(
-                        problem ->
-                                assertThat(problem.message())
-                                        .contains("node 1 at a1", first.id().orElseThrow()));
+                .satisfies(problem ->
+                        assertThat(problem.message())
+                                .contains("node 1 at a1", first.id().orElseThrow()));
         assertThat(first.gate.isOther(rig.node("a3").id().orElseThrow())).isTrue();
         assertThat(first.gate.isOther(first.id().orElseThrow())).isFalse();
     }
@@ -104,10 +103,8 @@ class HistoryGateTest {
         assertThat(shortened.gate.initialMembers().members()).isEqualTo(voters("a", 1, 2, 3));
         assertThat(shortened.logged)
                 .singleElement()
-                .satisfies(
-                        problem ->
-                                assertThat(problem.message())
-                                        .contains("[1]", "[1, 2, 3]", "admin()"));
+                .satisfies(problem ->
+                        assertThat(problem.message()).contains("[1]", "[1, 2, 3]", "admin()"));
         rig.pass(SETTLE);
         assertThat(rig.passes("a1", "a2")).isTrue();
         assertThat(shortened.problems()).containsExactly(Kind.MEMBER_LIST);

@@ -53,17 +53,16 @@ class OlderBuildsTest {
     /** Gives a node the record of a boot handshake that has met these peers. */
     private void hasMet(String name, String... peers) {
         Bytes note =
-                Fields.write(
-                        out -> {
-                            out.write(new byte[] {1, 1});
-                            out.writeLong(0);
-                            out.write(new byte[8]);
-                            out.writeInt(peers.length);
-                            for (String peer : peers) {
-                                out.writeInt(Integer.parseInt(peer.substring(1)));
-                                writeBoot(out, incarnation(peer), 1, 5);
-                            }
-                        });
+                Fields.write(out -> {
+                    out.write(new byte[] {1, 1});
+                    out.writeLong(0);
+                    out.write(new byte[8]);
+                    out.writeInt(peers.length);
+                    for (String peer : peers) {
+                        out.writeInt(Integer.parseInt(peer.substring(1)));
+                        writeBoot(out, incarnation(peer), 1, 5);
+                    }
+                });
         try (Storage storage = rig.open(name)) {
             storage.putNote(rig.hasManyGroups ? ReservedGroups.HOSTED_BOOTS : 0, note);
         }
@@ -101,12 +100,11 @@ class OlderBuildsTest {
         assertThat(passes(node, FROM_TWO, presented)).isFalse();
         assertThat(node.logged)
                 .singleElement()
-                .satisfies(
-                        problem ->
-                                assertThat(problem.message())
-                                        .contains(
-                                                "node 2 runs Quorate 0.3.0 or older",
-                                                "upgrade them together"));
+                .satisfies(problem ->
+                        assertThat(problem.message())
+                                .contains(
+                                        "node 2 runs Quorate 0.3.0 or older",
+                                        "upgrade them together"));
         assertThat(node.gate.links().get(0).problem().orElseThrow()).contains("0.3.0 or older");
 
         rig.mute.clear();
@@ -215,10 +213,8 @@ class OlderBuildsTest {
         assertThat(rig.passes("a1", "a2")).isTrue();
         assertThat(rig.node("a1").gate.status().problems())
                 .singleElement()
-                .satisfies(
-                        problem ->
-                                assertThat(problem.description())
-                                        .endsWith("its group has [1, 2, 3]"));
+                .satisfies(problem ->
+                        assertThat(problem.description()).endsWith("its group has [1, 2, 3]"));
     }
 
     @Test
@@ -227,10 +223,8 @@ class OlderBuildsTest {
         Node node = rig.start("a1", MAJORITY, voters("a", 1, 2, 3, 4, 5));
         assertThat(node.logged)
                 .singleElement()
-                .satisfies(
-                        problem ->
-                                assertThat(problem.description())
-                                        .contains("never met the voters [4, 5]"));
+                .satisfies(problem ->
+                        assertThat(problem.description()).contains("never met the voters [4, 5]"));
 
         rig.stop("a1");
         node = rig.start("a1", MAJORITY, voters("a", 1, 2, 3));

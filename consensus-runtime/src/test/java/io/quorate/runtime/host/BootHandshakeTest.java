@@ -30,12 +30,11 @@ class BootHandshakeTest {
     private static Rig unknown() {
         Rig rig = new Rig();
         rig.engine.start();
-        rig.script(
-                (input, effects) -> {
-                    if (input instanceof Input.Received) {
-                        effects.send(Rig.TWO, "answer");
-                    }
-                });
+        rig.script((input, effects) -> {
+            if (input instanceof Input.Received) {
+                effects.send(Rig.TWO, "answer");
+            }
+        });
         return rig;
     }
 

@@ -53,16 +53,15 @@ class BrokenPartsTest {
     void aCoreThatAsksForTheImpossibleIsStoppedBeforeAnythingTakesPlace(
             String peerDataLoss, Consumer<Effects<String>> effect) {
         try (Rig rig = Rig.started()) {
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Received) {
-                            effects.decide(1, 1, x());
-                            effects.append(x());
-                            effects.append(x());
-                            effects.send(Rig.TWO, "before");
-                            effect.accept(effects);
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.Received) {
+                    effects.decide(1, 1, x());
+                    effects.append(x());
+                    effects.append(x());
+                    effects.send(Rig.TWO, "before");
+                    effect.accept(effects);
+                }
+            });
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, x());
             rig.lanes.runAll();
             assertStoppedBy(rig, peerDataLoss);
@@ -137,14 +136,13 @@ class BrokenPartsTest {
 
     private static CompletableFuture<ProposalResult> proposeTwice(Rig rig) {
         long[] position = {0};
-        rig.script(
-                (input, effects) -> {
-                    if (input instanceof Input.Proposed<String> proposed) {
-                        position[0]++;
-                        effects.assign(proposed.id(), position[0], 1);
-                        effects.decide(position[0], 1, proposed.command());
-                    }
-                });
+        rig.script((input, effects) -> {
+            if (input instanceof Input.Proposed<String> proposed) {
+                position[0]++;
+                effects.assign(proposed.id(), position[0], 1);
+                effects.decide(position[0], 1, proposed.command());
+            }
+        });
         rig.engine.propose(x());
         rig.lanes.runAll();
         rig.journal.afterApply.run();

@@ -36,14 +36,13 @@ class EffectsTest {
     @Test
     void whatMustBeDurableLeavesAfterTheSyncAndTheRestBeforeIt() {
         try (Rig rig = Rig.started()) {
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Received) {
-                            effects.append(Bytes.utf8("record"));
-                            effects.sendWhenDurable(Rig.TWO, "ack");
-                            effects.send(Rig.TWO, "hint");
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.Received) {
+                    effects.append(Bytes.utf8("record"));
+                    effects.sendWhenDurable(Rig.TWO, "ack");
+                    effects.send(Rig.TWO, "hint");
+                }
+            });
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("entry"));
             rig.lanes.runAll();
             assertThat(rig.log.records).hasSize(1);
@@ -58,16 +57,15 @@ class EffectsTest {
     @Test
     void anAckWithoutANewRecordWaitsForTheOldOnes() {
         try (Rig rig = Rig.started()) {
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Received<String> received) {
-                            if (received.message().equals("entry")) {
-                                effects.append(Bytes.utf8("record"));
-                            } else {
-                                effects.sendWhenDurable(Rig.TWO, "ack");
-                            }
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.Received<String> received) {
+                    if (received.message().equals("entry")) {
+                        effects.append(Bytes.utf8("record"));
+                    } else {
+                        effects.sendWhenDurable(Rig.TWO, "ack");
+                    }
+                }
+            });
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("entry"));
             rig.lanes.runAll();
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("entry again"));
@@ -86,13 +84,12 @@ class EffectsTest {
     @Test
     void aSyncOfTheFirstRecordsDoesNotReleaseWhatWaitsForLaterOnes() {
         try (Rig rig = Rig.started()) {
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Received<String> received) {
-                            effects.append(Bytes.utf8("record"));
-                            effects.sendWhenDurable(Rig.TWO, "ack " + received.message());
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.Received<String> received) {
+                    effects.append(Bytes.utf8("record"));
+                    effects.sendWhenDurable(Rig.TWO, "ack " + received.message());
+                }
+            });
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("a"));
             rig.lanes.runAll();
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("b"));
@@ -106,16 +103,15 @@ class EffectsTest {
     @Test
     void aBrokenRuleStopsTheReplicaBeforeAnythingOfTheBatchTakesPlace() {
         try (Rig rig = Rig.started()) {
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Received<String> received) {
-                            effects.append(Bytes.utf8("record"));
-                            effects.send(Rig.TWO, received.message());
-                            if (received.message().equals("second")) {
-                                rig.core().brokenRule = "one and one is three";
-                            }
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.Received<String> received) {
+                    effects.append(Bytes.utf8("record"));
+                    effects.send(Rig.TWO, received.message());
+                    if (received.message().equals("second")) {
+                        rig.core().brokenRule = "one and one is three";
+                    }
+                }
+            });
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("first"));
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("second"));
             CompletableFuture<ProposalResult> behind =
@@ -140,13 +136,12 @@ class EffectsTest {
     @Test
     void aCoreThatThrowsStopsTheReplicaToo() {
         try (Rig rig = Rig.started()) {
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Received) {
-                            effects.send(Rig.TWO, "too late");
-                            throw new ArithmeticException("by zero");
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.Received) {
+                    effects.send(Rig.TWO, "too late");
+                    throw new ArithmeticException("by zero");
+                }
+            });
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("m"));
             rig.lanes.runAll();
             assertThat(rig.sent).isEmpty();
@@ -160,14 +155,13 @@ class EffectsTest {
     @Test
     void aFailedSyncStopsTheReplicaAndWhatWaitedForItNeverLeaves() {
         try (Rig rig = Rig.started()) {
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Proposed<String> proposed) {
-                            effects.assign(proposed.id(), 1, 1);
-                            effects.append(proposed.command());
-                            effects.sendWhenDurable(Rig.TWO, "ack");
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.Proposed<String> proposed) {
+                    effects.assign(proposed.id(), 1, 1);
+                    effects.append(proposed.command());
+                    effects.sendWhenDurable(Rig.TWO, "ack");
+                }
+            });
             CompletableFuture<ProposalResult> outcome =
                     rig.engine.propose(Bytes.utf8("x")).toCompletableFuture();
             rig.lanes.runAll();
@@ -185,14 +179,13 @@ class EffectsTest {
     @Test
     void aPrefixIsReleasedOnlyWhenWhatReplacesItIsDurable() {
         try (Rig rig = Rig.started()) {
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Received) {
-                            effects.append(Bytes.utf8("old"));
-                            effects.append(Bytes.utf8("small state, again"));
-                            effects.release(2);
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.Received) {
+                    effects.append(Bytes.utf8("old"));
+                    effects.append(Bytes.utf8("small state, again"));
+                    effects.release(2);
+                }
+            });
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("m"));
             rig.lanes.runAll();
             assertThat(rig.log.released).isEqualTo(1);
@@ -205,15 +198,14 @@ class EffectsTest {
     @Test
     void oldRecordsAreLoadedWithinTheBoundGivenAndWaitForNoSnapshot() {
         try (Rig rig = Rig.started()) {
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Received) {
-                            effects.append(Bytes.utf8("aaaa"));
-                            effects.append(Bytes.utf8("bbbb"));
-                            effects.append(Bytes.utf8("cccc"));
-                            effects.load(1, 3, 9);
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.Received) {
+                    effects.append(Bytes.utf8("aaaa"));
+                    effects.append(Bytes.utf8("bbbb"));
+                    effects.append(Bytes.utf8("cccc"));
+                    effects.load(1, 3, 9);
+                }
+            });
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("m"));
             rig.lanes.runAllButBackground();
             assertThat(rig.core().inputs)

@@ -23,13 +23,12 @@ class EventsTest {
     @Test
     void decisionEventsAreRateLimited() {
         try (Rig rig = Rig.started()) {
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Tick) {
-                            rig.core().decided++;
-                            effects.decide(rig.core().decided, 1, Bytes.utf8("c"));
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.Tick) {
+                    rig.core().decided++;
+                    effects.decide(rig.core().decided, 1, Bytes.utf8("c"));
+                }
+            });
             rig.lanes.pass(100 * Rig.TICK.toNanos());
             assertThat(rig.core().decided).isEqualTo(100);
             assertThat(decidedTold(rig)).hasSize(1);
@@ -71,14 +70,13 @@ class EventsTest {
     @Test
     void aChangeThatTheCorePublishesIsPublishedOnce() {
         try (Rig rig = Rig.started()) {
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Tick && rig.core().epoch == 1) {
-                            leaderAppears(rig.core());
-                            effects.event(EngineEvent.Kind.LEADER_CHANGED, 0, "follows node 2");
-                            effects.event(EngineEvent.Kind.VOTED, 0, "votes for node 2");
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.Tick && rig.core().epoch == 1) {
+                    leaderAppears(rig.core());
+                    effects.event(EngineEvent.Kind.LEADER_CHANGED, 0, "follows node 2");
+                    effects.event(EngineEvent.Kind.VOTED, 0, "votes for node 2");
+                }
+            });
             rig.lanes.pass(5 * Rig.TICK.toNanos());
             assertThat(told(rig))
                     .containsExactly(
@@ -96,9 +94,8 @@ class EventsTest {
             rig.prepare = EventsTest::leaderAppears;
             rig.engine.start();
             rig.isKnown();
-            rig.script(
-                    (input, effects) ->
-                            effects.event(EngineEvent.Kind.LEADER_CHANGED, 0, "follows node 2"));
+            rig.script((input, effects) ->
+                    effects.event(EngineEvent.Kind.LEADER_CHANGED, 0, "follows node 2"));
             rig.lanes.pass(5 * Rig.TICK.toNanos());
             assertThat(told(rig))
                     .containsExactly(
@@ -126,13 +123,12 @@ class EventsTest {
     @Test
     void messagesAndRecordsAreCounted() {
         try (Rig rig = Rig.started()) {
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Received) {
-                            effects.append(Bytes.utf8("record"));
-                            effects.send(Rig.TWO, "answer");
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.Received) {
+                    effects.append(Bytes.utf8("record"));
+                    effects.send(Rig.TWO, "answer");
+                }
+            });
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("question"));
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("!nonsense"));
             rig.engine.propose(Bytes.utf8("command"));

@@ -28,12 +28,11 @@ class HostedTransfersTest {
         try (Rig rig = new Rig(Rig.ONE, Optional.of(new AwakeHost(budget)))) {
             rig.engine.start();
             rig.isKnown();
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.SnapshotOffered) {
-                            effects.acceptSnapshot();
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.SnapshotOffered) {
+                    effects.acceptSnapshot();
+                }
+            });
             rig.arrives(
                     Rig.TWO,
                     HostMessages.OFFER,

@@ -20,13 +20,12 @@ class LeasedReadsTest {
 
     /** Reads under a lease that began at {@code tick}. */
     private static ReadResult read(Rig rig, long tick, ScriptedCore.Script then) {
-        rig.script(
-                (input, effects) -> {
-                    if (input instanceof Input.ReadRequested<String> asked) {
-                        effects.releaseLeasedRead(asked.id(), 0, tick, LEASE_NANOS);
-                        then.onInput(input, effects);
-                    }
-                });
+        rig.script((input, effects) -> {
+            if (input instanceof Input.ReadRequested<String> asked) {
+                effects.releaseLeasedRead(asked.id(), 0, tick, LEASE_NANOS);
+                then.onInput(input, effects);
+            }
+        });
         CompletionStage<ReadResult> read = rig.engine.read(ReadMode.LINEARIZABLE);
         rig.lanes.runAll();
         return result(read);

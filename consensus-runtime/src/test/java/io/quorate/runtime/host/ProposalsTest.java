@@ -116,18 +116,17 @@ class ProposalsTest {
     @Test
     void aBatchWaitsForItsLastOutcomeAndKeepsTheFirstOfEachCommand() {
         Rig rig = Rig.started();
-        rig.script(
-                (input, effects) -> {
-                    if (input instanceof Input.Proposed<String> proposed) {
-                        long position = Long.parseLong(proposed.command().toUtf8());
-                        if (position <= 2) {
-                            effects.assign(proposed.id(), position, 1);
-                        }
-                        if (position == 1) {
-                            effects.decide(position, 1, proposed.command());
-                        }
-                    }
-                });
+        rig.script((input, effects) -> {
+            if (input instanceof Input.Proposed<String> proposed) {
+                long position = Long.parseLong(proposed.command().toUtf8());
+                if (position <= 2) {
+                    effects.assign(proposed.id(), position, 1);
+                }
+                if (position == 1) {
+                    effects.decide(position, 1, proposed.command());
+                }
+            }
+        });
         CompletableFuture<List<ProposalResult>> outcomes = proposeAll(rig, "1", "2", "3");
         rig.lanes.runLoop();
         // The loop lane has not learned of the result, so closing ends the first command again.
@@ -147,10 +146,9 @@ class ProposalsTest {
     @Test
     void aBatchCompletesIfTheCoreFailsAtItsFirstCommand() {
         try (Rig rig = Rig.started()) {
-            rig.script(
-                    (input, effects) -> {
-                        throw new IllegalStateException("broken on purpose");
-                    });
+            rig.script((input, effects) -> {
+                throw new IllegalStateException("broken on purpose");
+            });
             CompletableFuture<List<ProposalResult>> outcomes = proposeAll(rig, "a", "b");
             rig.lanes.runAll();
             assertThat(outcomes)
@@ -192,13 +190,12 @@ class ProposalsTest {
     @Test
     void aProposalIsRefusedUntilItHasAPlaceAndUnknownAfterwards() {
         Rig rig = Rig.started();
-        rig.script(
-                (input, effects) -> {
-                    if (input instanceof Input.Proposed<String> proposed
-                            && proposed.command().equals(Bytes.utf8("placed"))) {
-                        effects.assign(proposed.id(), 1, 1);
-                    }
-                });
+        rig.script((input, effects) -> {
+            if (input instanceof Input.Proposed<String> proposed
+                    && proposed.command().equals(Bytes.utf8("placed"))) {
+                effects.assign(proposed.id(), 1, 1);
+            }
+        });
         CompletableFuture<ProposalResult> placed = propose(rig, "placed");
         CompletableFuture<ProposalResult> waiting = propose(rig, "waiting");
         rig.lanes.runAll();
@@ -216,10 +213,8 @@ class ProposalsTest {
             rig.script(assignAll());
             CompletableFuture<ProposalResult> outcome = propose(rig, "x");
             rig.lanes.runAll();
-            rig.script(
-                    (input, effects) ->
-                            effects.abandonProposals(
-                                    new ConsensusError.LeadershipLost("another leads")));
+            rig.script((input, effects) ->
+                    effects.abandonProposals(new ConsensusError.LeadershipLost("another leads")));
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("m"));
             rig.lanes.runAll();
             assertThat(outcome).isCompletedWithValueMatching(Refusals::isUnknown);
@@ -232,12 +227,11 @@ class ProposalsTest {
             rig.script(assignAll());
             CompletableFuture<ProposalResult> outcome = propose(rig, "mine");
             rig.lanes.runAll();
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Received) {
-                            effects.decide(1, 2, Bytes.utf8("theirs"));
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.Received) {
+                    effects.decide(1, 2, Bytes.utf8("theirs"));
+                }
+            });
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("m"));
             rig.lanes.runAll();
             assertThat(outcome).isCompletedWithValueMatching(Refusals::isUnknown);
@@ -257,10 +251,9 @@ class ProposalsTest {
                 }
                 rig.lanes.pass(Rig.LIMITS.proposalTimeout().toNanos() + Rig.TICK.toNanos());
                 assertThat(outcomes)
-                        .allSatisfy(
-                                outcome ->
-                                        assertThat(outcome)
-                                                .isCompletedWithValueMatching(Refusals::isUnknown));
+                        .allSatisfy(outcome ->
+                                assertThat(outcome)
+                                        .isCompletedWithValueMatching(Refusals::isUnknown));
             }
         }
     }
@@ -273,9 +266,8 @@ class ProposalsTest {
                 assertThat(propose(rig, "x")).isNotDone();
             }
             assertThat(propose(rig, "x"))
-                    .isCompletedWithValueMatching(
-                            result ->
-                                    Refusals.isRefusedBy(ConsensusError.Overloaded.class, result));
+                    .isCompletedWithValueMatching(result ->
+                            Refusals.isRefusedBy(ConsensusError.Overloaded.class, result));
         }
         try (Rig rig = Rig.started()) {
             rig.script(assignAll());
@@ -283,9 +275,8 @@ class ProposalsTest {
                 assertThat(propose(rig, "x".repeat(100))).isNotDone();
             }
             assertThat(propose(rig, "x"))
-                    .isCompletedWithValueMatching(
-                            result ->
-                                    Refusals.isRefusedBy(ConsensusError.Overloaded.class, result));
+                    .isCompletedWithValueMatching(result ->
+                            Refusals.isRefusedBy(ConsensusError.Overloaded.class, result));
         }
     }
 
@@ -341,15 +332,14 @@ class ProposalsTest {
     @Test
     void aReadWaitsForItsPosition() {
         try (Rig rig = Rig.started()) {
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.ReadRequested<String> read) {
-                            effects.releaseRead(read.id(), 2);
-                        } else if (input instanceof Input.Received) {
-                            effects.decide(1, 1, Bytes.utf8("a"));
-                            effects.decideInternal(2, 1);
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.ReadRequested<String> read) {
+                    effects.releaseRead(read.id(), 2);
+                } else if (input instanceof Input.Received) {
+                    effects.decide(1, 1, Bytes.utf8("a"));
+                    effects.decideInternal(2, 1);
+                }
+            });
             CompletableFuture<ReadResult> read =
                     rig.engine.read(ReadMode.LINEARIZABLE).toCompletableFuture();
             rig.lanes.runAll();
@@ -389,14 +379,13 @@ class ProposalsTest {
     @Test
     void aProposalAtAPositionThatIsDecidedAlreadyEndsAsUnknown() {
         try (Rig rig = Rig.started()) {
-            rig.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Proposed<String> proposed) {
-                            effects.decide(1, 2, Bytes.utf8("of the other leader"));
-                            effects.assign(proposed.id(), 1, 1);
-                            effects.abandonProposals(new ConsensusError.LeadershipLost("deposed"));
-                        }
-                    });
+            rig.script((input, effects) -> {
+                if (input instanceof Input.Proposed<String> proposed) {
+                    effects.decide(1, 2, Bytes.utf8("of the other leader"));
+                    effects.assign(proposed.id(), 1, 1);
+                    effects.abandonProposals(new ConsensusError.LeadershipLost("deposed"));
+                }
+            });
             CompletableFuture<ProposalResult> outcome =
                     rig.engine.propose(Bytes.utf8("x")).toCompletableFuture();
             rig.lanes.runAll();

@@ -24,12 +24,11 @@ class StallWatchTest {
     @BeforeEach
     void leadAndDecideEachMessage() {
         rig.core().peers = List.of(new EngineStatus.Peer(Rig.TWO, 1, 0));
-        rig.script(
-                (input, effects) -> {
-                    if (input instanceof Input.Received) {
-                        effects.decide(++decided, 1, Bytes.utf8("x"));
-                    }
-                });
+        rig.script((input, effects) -> {
+            if (input instanceof Input.Received) {
+                effects.decide(++decided, 1, Bytes.utf8("x"));
+            }
+        });
     }
 
     @AfterEach

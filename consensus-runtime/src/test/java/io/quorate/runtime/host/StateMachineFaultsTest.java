@@ -49,16 +49,15 @@ class StateMachineFaultsTest {
 
     /** Decides commands, and lets the core ask for a snapshot at each tick until it has one. */
     private void decide(String... commands) {
-        rig.script(
-                (input, effects) -> {
-                    if (input instanceof Input.Received) {
-                        for (String command : commands) {
-                            effects.decide(++rig.core().decided, 1, Bytes.utf8(command));
-                        }
-                    } else if (input instanceof Input.Tick && rig.snapshots.current().isEmpty()) {
-                        effects.takeSnapshot();
-                    }
-                });
+        rig.script((input, effects) -> {
+            if (input instanceof Input.Received) {
+                for (String command : commands) {
+                    effects.decide(++rig.core().decided, 1, Bytes.utf8(command));
+                }
+            } else if (input instanceof Input.Tick && rig.snapshots.current().isEmpty()) {
+                effects.takeSnapshot();
+            }
+        });
         rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("decide"));
         rig.lanes.runAll();
     }

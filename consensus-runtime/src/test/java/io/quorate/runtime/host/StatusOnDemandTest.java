@@ -45,12 +45,11 @@ class StatusOnDemandTest {
 
     private void batchWith(Consumer<Effects<String>> step) {
         rig.lanes.skip(TWO_MILLIS);
-        rig.script(
-                (input, effects) -> {
-                    if (input instanceof Input.Received) {
-                        step.accept(effects);
-                    }
-                });
+        rig.script((input, effects) -> {
+            if (input instanceof Input.Received) {
+                step.accept(effects);
+            }
+        });
         rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("message"));
         rig.lanes.runAll();
     }
@@ -65,11 +64,10 @@ class StatusOnDemandTest {
     @Test
     void whoeverAsksDuringABatchGetsTheOldStatusAndLeavesAWish() {
         List<String> seen = new ArrayList<>();
-        batch(
-                () -> {
-                    rig.core().role = "changed";
-                    seen.add(rig.engine.status().role());
-                });
+        batch(() -> {
+            rig.core().role = "changed";
+            seen.add(rig.engine.status().role());
+        });
         assertThat(seen).containsExactly("scripted");
         assertThat(rig.engine.lastStatus().role()).isEqualTo("changed");
     }
@@ -91,11 +89,10 @@ class StatusOnDemandTest {
 
     @Test
     void anEventBringsTheStatusUpToDate() {
-        batchWith(
-                effects -> {
-                    rig.core().epoch = 2;
-                    effects.event(EngineEvent.Kind.LEADER_CHANGED, 0, "on purpose");
-                });
+        batchWith(effects -> {
+            rig.core().epoch = 2;
+            effects.event(EngineEvent.Kind.LEADER_CHANGED, 0, "on purpose");
+        });
         assertThat(rig.engine.lastStatus().epoch()).isEqualTo(2);
     }
 
@@ -103,14 +100,13 @@ class StatusOnDemandTest {
     void thePositionsAreNewEvenIfTheRestIsNot() {
         rig.lanes.skip(TWO_MILLIS);
         assertThat(rig.engine.status().applied()).isZero();
-        rig.script(
-                (input, effects) -> {
-                    if (input instanceof Input.Received) {
-                        rig.core().decided = 1;
-                        rig.core().role = "changed";
-                        effects.decide(1, 1, Bytes.utf8("c"));
-                    }
-                });
+        rig.script((input, effects) -> {
+            if (input instanceof Input.Received) {
+                rig.core().decided = 1;
+                rig.core().role = "changed";
+                effects.decide(1, 1, Bytes.utf8("c"));
+            }
+        });
         rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("message"));
         rig.lanes.runAll();
         assertThat(rig.engine.status())

@@ -49,10 +49,9 @@ class ThreadLanesTest {
     void aTaskThatThrowsDoesNotEndItsLane() throws InterruptedException {
         ThreadLanes lanes = new ThreadLanes("lanes-test");
         CountDownLatch done = new CountDownLatch(1);
-        lanes.apply(
-                () -> {
-                    throw new IllegalStateException("on purpose");
-                });
+        lanes.apply(() -> {
+            throw new IllegalStateException("on purpose");
+        });
         lanes.apply(done::countDown);
         assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
         lanes.close();
@@ -65,15 +64,14 @@ class ThreadLanesTest {
         CountDownLatch mayEnd = new CountDownLatch(1);
         AtomicBoolean ended = new AtomicBoolean();
         AtomicBoolean dropped = new AtomicBoolean(true);
-        lanes.background(
-                () -> {
-                    began.countDown();
-                    try {
-                        ended.set(mayEnd.await(60, TimeUnit.SECONDS));
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                });
+        lanes.background(() -> {
+            began.countDown();
+            try {
+                ended.set(mayEnd.await(60, TimeUnit.SECONDS));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
         lanes.background(() -> dropped.set(false));
         assertThat(began.await(60, TimeUnit.SECONDS)).isTrue();
         Thread closer = new Thread(lanes::close);
@@ -99,11 +97,10 @@ class ThreadLanesTest {
             ThreadLanes lanes = new ThreadLanes(name);
             AtomicReference<Thread> loop = new AtomicReference<>();
             CountDownLatch ran = new CountDownLatch(1);
-            lanes.loop(
-                    () -> {
-                        loop.set(Thread.currentThread());
-                        ran.countDown();
-                    });
+            lanes.loop(() -> {
+                loop.set(Thread.currentThread());
+                ran.countDown();
+            });
             ran.await();
             lanes.loop(() -> {});
             lanes.loop(() -> {});

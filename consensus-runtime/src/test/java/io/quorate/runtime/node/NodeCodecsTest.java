@@ -188,10 +188,9 @@ class NodeCodecsTest {
                         nodes().list().uniqueElements().ofSize(2),
                         texts(),
                         Arbitraries.of(Member.Role.class))
-                .as(
-                        (ids, clientAddress, role) ->
-                                List.of(
-                                        Member.voter(ids.get(0), "a"),
-                                        new Member(ids.get(1), "b", clientAddress, role)));
+                .as((ids, clientAddress, role) ->
+                        List.of(
+                                Member.voter(ids.get(0), "a"),
+                                new Member(ids.get(1), "b", clientAddress, role)));
     }
 }

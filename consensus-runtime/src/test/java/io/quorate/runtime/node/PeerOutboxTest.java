@@ -57,10 +57,9 @@ class PeerOutboxTest {
 
     /** Adds a message of each size in one burst, for the groups from 0 on. */
     private void addTogether(int... sizes) {
-        Burst.run(
-                () ->
-                        IntStream.range(0, sizes.length)
-                                .forEach(group -> outbox.add(message(group, sizes[group]))));
+        Burst.run(() ->
+                IntStream.range(0, sizes.length)
+                        .forEach(group -> outbox.add(message(group, sizes[group]))));
     }
 
     /** For each envelope, the groups of its messages. */
@@ -121,15 +120,13 @@ class PeerOutboxTest {
 
     @Test
     void aMessageDoesNotWaitForAnotherThreadsBurst() {
-        Burst.run(
-                () -> {
-                    outbox.add(message(0, 1));
-                    CompletableFuture.runAsync(
-                                    () -> outbox.add(message(1, 1)),
-                                    task -> new Thread(task).start())
-                            .join();
-                    assertThat(groups()).isEqualTo("[[0, 1]]");
-                });
+        Burst.run(() -> {
+            outbox.add(message(0, 1));
+            CompletableFuture.runAsync(
+                            () -> outbox.add(message(1, 1)), task -> new Thread(task).start())
+                    .join();
+            assertThat(groups()).isEqualTo("[[0, 1]]");
+        });
         assertThat(sent).hasSize(1);
     }
 

@@ -51,19 +51,18 @@ class PlacementTest {
     private static List<PlacedGroup> rebalanced(List<Site> sites, List<PlacedGroup> groups) {
         Map<Integer, List<NodeId>> moved = Placement.rebalance(sites, groups);
         return groups.stream()
-                .map(
-                        each -> {
-                            List<NodeId> nodes = moved.getOrDefault(each.group(), each.nodes());
-                            return new PlacedGroup(
-                                    each.group(),
-                                    each.bytes(),
-                                    1,
-                                    nodes,
-                                    each.joining().stream()
-                                            .filter(nodes::contains)
-                                            .collect(Collectors.toSet()),
-                                    each.isFixed());
-                        })
+                .map(each -> {
+                    List<NodeId> nodes = moved.getOrDefault(each.group(), each.nodes());
+                    return new PlacedGroup(
+                            each.group(),
+                            each.bytes(),
+                            1,
+                            nodes,
+                            each.joining().stream()
+                                    .filter(nodes::contains)
+                                    .collect(Collectors.toSet()),
+                            each.isFixed());
+                })
                 .toList();
     }
 
@@ -92,19 +91,15 @@ class PlacementTest {
 
     private static List<Site> anySites(Random random) {
         return IntStream.rangeClosed(1, 5 + random.nextInt(5))
-                .mapToObj(
-                        node ->
-                                new Site(
-                                        NodeId.of(node),
-                                        "z" + random.nextInt(4),
-                                        random.nextInt(3) > 0
-                                                ? Site.State.OPEN
-                                                : List.of(Site.State.values())
-                                                        .get(random.nextInt(4)),
-                                        random.nextInt(4) > 0
-                                                ? Long.MAX_VALUE
-                                                : random.nextInt(500) * MIB,
-                                        3 + random.nextInt(40)))
+                .mapToObj(node ->
+                        new Site(
+                                NodeId.of(node),
+                                "z" + random.nextInt(4),
+                                random.nextInt(3) > 0
+                                        ? Site.State.OPEN
+                                        : List.of(Site.State.values()).get(random.nextInt(4)),
+                                random.nextInt(4) > 0 ? Long.MAX_VALUE : random.nextInt(500) * MIB,
+                                3 + random.nextInt(40)))
                 .toList();
     }
 
@@ -113,17 +108,16 @@ class PlacementTest {
         List<NodeId> nodes =
                 new ArrayList<>(ids(IntStream.rangeClosed(1, sites + random.nextInt(2)).toArray()));
         return IntStream.range(0, random.nextInt(25))
-                .mapToObj(
-                        number -> {
-                            Collections.shuffle(nodes, random);
-                            return new PlacedGroup(
-                                    number,
-                                    1L << random.nextInt(32),
-                                    1,
-                                    nodes.subList(0, 1 + 2 * random.nextInt(3)),
-                                    random.nextInt(5) > 0 ? Set.of() : Set.of(nodes.get(0)),
-                                    random.nextInt(10) == 0);
-                        })
+                .mapToObj(number -> {
+                    Collections.shuffle(nodes, random);
+                    return new PlacedGroup(
+                            number,
+                            1L << random.nextInt(32),
+                            1,
+                            nodes.subList(0, 1 + 2 * random.nextInt(3)),
+                            random.nextInt(5) > 0 ? Set.of() : Set.of(nodes.get(0)),
+                            random.nextInt(10) == 0);
+                })
                 .toList();
     }
 
@@ -163,14 +157,12 @@ class PlacementTest {
         assertThat(nodes).as(name).doesNotHaveDuplicates().hasSameSizeAs(old.nodes());
         List<Site> mayKeep =
                 sites.stream()
-                        .filter(
-                                site ->
-                                        old.nodes().contains(site.node())
-                                                && site.state() != Site.State.DRAINED)
-                        .filter(
-                                site ->
-                                        site.state() == Site.State.OPEN
-                                                || !old.joining().contains(site.node()))
+                        .filter(site ->
+                                old.nodes().contains(site.node())
+                                        && site.state() != Site.State.DRAINED)
+                        .filter(site ->
+                                site.state() == Site.State.OPEN
+                                        || !old.joining().contains(site.node()))
                         .toList();
         assertThat(zones(sites, nodes))
                 .as(name)
@@ -210,11 +202,10 @@ class PlacementTest {
         }
         assertThat(sites.stream().mapToInt(site -> at(site, groups).size()).sum())
                 .isEqualTo(3 * groups.size());
-        sites.forEach(
-                site ->
-                        assertThat(bytes(at(site, groups)))
-                                .as("seed %d", seed)
-                                .isLessThan(loads[loads.length - 1] * 5 / 4));
+        sites.forEach(site ->
+                assertThat(bytes(at(site, groups)))
+                        .as("seed %d", seed)
+                        .isLessThan(loads[loads.length - 1] * 5 / 4));
     }
 
     @Test
@@ -233,13 +224,11 @@ class PlacementTest {
             List<PlacedGroup> later =
                     rebalanced(open(6), grown(open(5), random.longs(12, MIB, 100 * MIB).toArray()))
                             .stream()
-                            .map(
-                                    each ->
-                                            group(
-                                                    each.group(),
-                                                    each.bytes()
-                                                            + random.nextLong(each.bytes() / 100),
-                                                    each.nodes()))
+                            .map(each ->
+                                    group(
+                                            each.group(),
+                                            each.bytes() + random.nextLong(each.bytes() / 100),
+                                            each.nodes()))
                             .toList();
             assertThat(Placement.rebalance(open(6), later)).as("seed %d", seed).isEmpty();
         }

@@ -46,11 +46,10 @@ class RepairCodecTest {
 
     @Test
     void messagesKeepTheirBytes() {
-        MESSAGES.forEach(
-                (message, hex) -> {
-                    assertThat(RepairCodec.encode(message).toHex()).isEqualTo(hex);
-                    assertThat(RepairCodec.decode(RepairCodec.encode(message))).contains(message);
-                });
+        MESSAGES.forEach((message, hex) -> {
+            assertThat(RepairCodec.encode(message).toHex()).isEqualTo(hex);
+            assertThat(RepairCodec.decode(RepairCodec.encode(message))).contains(message);
+        });
     }
 
     @Test

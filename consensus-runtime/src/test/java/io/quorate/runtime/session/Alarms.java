@@ -132,14 +132,13 @@ class Alarms implements VersionedStateMachine {
         public StateSnapshot prepareSnapshot() {
             return new Saved(
                     position,
-                    Fields.write(
-                            out -> {
-                                out.writeInt(rows.size());
-                                for (Map.Entry<Bytes, Bytes> row : rows.entrySet()) {
-                                    Fields.bytes(out, row.getKey());
-                                    Fields.bytes(out, row.getValue());
-                                }
-                            }));
+                    Fields.write(out -> {
+                        out.writeInt(rows.size());
+                        for (Map.Entry<Bytes, Bytes> row : rows.entrySet()) {
+                            Fields.bytes(out, row.getKey());
+                            Fields.bytes(out, row.getValue());
+                        }
+                    }));
         }
 
         @Override

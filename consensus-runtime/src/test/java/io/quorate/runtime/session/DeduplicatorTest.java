@@ -183,10 +183,8 @@ class DeduplicatorTest {
         open();
         call(1_000, 1, null, PAY);
         ClientSession session = new ClientSession(1, 1_000, new SendWindow(null));
-        Recipient.<Bytes>stageOf(
-                caller ->
-                        session.finish(
-                                session.add(new Submission(null, PAY, 0, caller)), 1 << 20, 0));
+        Recipient.<Bytes>stageOf(caller ->
+                session.finish(session.add(new Submission(null, PAY, 0, caller)), 1 << 20, 0));
         assertThat(durable.rows).containsKey(SessionRows.outcomeKey(1, 1));
 
         apply(session.takeAcknowledgement().orElseThrow().bodies().get(0));
@@ -215,14 +213,12 @@ class DeduplicatorTest {
         open();
         machine.apply(
                 IntStream.rangeClosed(1, 3)
-                        .mapToObj(
-                                i ->
-                                        new Decision(
-                                                1 + i,
-                                                1,
-                                                new SessionCommand.Call(
-                                                                1_000, 1, i, 0, null, PAY, false)
-                                                        .encode()))
+                        .mapToObj(i ->
+                                new Decision(
+                                        1 + i,
+                                        1,
+                                        new SessionCommand.Call(1_000, 1, i, 0, null, PAY, false)
+                                                .encode()))
                         .toList());
 
         assertThat(state.batches).isEqualTo(1);

@@ -168,11 +168,10 @@ final class LeaderRig {
                             return transport(method, arguments);
                         });
         Bytes reading =
-                Fields.write(
-                        out -> {
-                            out.writeLong(NOW_MILLIS);
-                            out.writeShort(0);
-                        });
+                Fields.write(out -> {
+                    out.writeLong(NOW_MILLIS);
+                    out.writeShort(0);
+                });
         new ForwardLink(
                         new PeerCalls.Route(
                                 new ClusterId("test"), PEER, wire, ReservedGroups.SUBMIT),

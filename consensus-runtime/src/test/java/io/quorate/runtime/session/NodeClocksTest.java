@@ -86,12 +86,11 @@ class NodeClocksTest {
         assertThat(requestsAfter(0)).as("the node's clock brings no announcement").isOne();
         clocks.onReading(
                 PEER,
-                Fields.write(
-                        out -> {
-                            out.writeLong(MILLIS);
-                            out.writeShort(0);
-                            new Announcements(PEER, version, () -> 0, () -> nanos).writeOwn(out);
-                        }),
+                Fields.write(out -> {
+                    out.writeLong(MILLIS);
+                    out.writeShort(0);
+                    new Announcements(PEER, version, () -> 0, () -> nanos).writeOwn(out);
+                }),
                 false);
     }
 

@@ -80,24 +80,23 @@ class OtherVersionsTest {
     private void connect(NodeId... peers) {
         links =
                 Stream.of(peers)
-                        .map(
-                                id ->
-                                        new PeerLink(
-                                                id,
-                                                "",
-                                                true,
-                                                0,
-                                                0,
-                                                0,
-                                                0,
-                                                0,
-                                                0,
-                                                0,
-                                                0,
-                                                0,
-                                                0,
-                                                0,
-                                                Optional.empty()))
+                        .map(id ->
+                                new PeerLink(
+                                        id,
+                                        "",
+                                        true,
+                                        0,
+                                        0,
+                                        0,
+                                        0,
+                                        0,
+                                        0,
+                                        0,
+                                        0,
+                                        0,
+                                        0,
+                                        0,
+                                        Optional.empty()))
                         .toList();
     }
 

@@ -83,11 +83,10 @@ class PeerClocksTest {
 
         void hear(Replica peer) {
             Bytes reading =
-                    Fields.write(
-                            out -> {
-                                out.writeLong(peer.wallMillis());
-                                out.writeShort(0);
-                            });
+                    Fields.write(out -> {
+                        out.writeLong(peer.wallMillis());
+                        out.writeShort(0);
+                    });
             clocks.onReading(peer.id, reading, false);
         }
 

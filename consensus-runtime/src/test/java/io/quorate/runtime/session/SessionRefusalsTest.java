@@ -111,10 +111,9 @@ class SessionRefusalsTest {
                                 CompletableFuture.completedFuture(
                                         new ReadResult.Refused(new ConsensusError.Closed())));
         CompletionStage<Positioned<Bytes>> call =
-                Recipient.stageOf(
-                        recipient ->
-                                new Submission(null, A, 0, recipient, closed)
-                                        .complete(new Outcome(Outcome.Kind.APPLIED, A)));
+                Recipient.stageOf(recipient ->
+                        new Submission(null, A, 0, recipient, closed)
+                                .complete(new Outcome(Outcome.Kind.APPLIED, A)));
         assertThatThrownBy(() -> rig.await(call)).hasMessageContaining("has taken effect");
     }
 

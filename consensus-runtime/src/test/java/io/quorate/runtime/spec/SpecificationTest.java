@@ -56,12 +56,11 @@ class SpecificationTest {
     static Stream<Fault> faults() {
         return FAULT.matcher(Model.text(Model.FOLDER.resolve("README.md")))
                 .results()
-                .map(
-                        row ->
-                                new Fault(
-                                        List.of(row.group(1).replace("`", "").split(", ", -1)),
-                                        Model.named(row.group(2)),
-                                        row.group(3)));
+                .map(row ->
+                        new Fault(
+                                List.of(row.group(1).replace("`", "").split(", ", -1)),
+                                Model.named(row.group(2)),
+                                row.group(3)));
     }
 
     @ParameterizedTest

@@ -70,11 +70,10 @@ class DescriptorLimitTest {
             FileDisk disk = FileDisk.in(Path.of(args[0]));
             WalNode node = WalNode.open(disk).run();
             FutureTask<Boolean> sync =
-                    new FutureTask<>(
-                            () -> {
-                                disk.sync();
-                                return true;
-                            });
+                    new FutureTask<>(() -> {
+                        disk.sync();
+                        return true;
+                    });
             Thread syncing = new Thread(sync);
             List<FileChannel> taken = takeAll(Path.of(args[0], Manifest.NAME));
             System.out.println(append(node));

@@ -44,11 +44,10 @@ class FileDiskTest {
                 List<Callable<Path>> starts = new ArrayList<>();
                 for (int node = 1; node <= NODES; node++) {
                     Path own = common.resolve("node-" + node);
-                    starts.add(
-                            () -> {
-                                together.await();
-                                return FileDisk.in(own).directory();
-                            });
+                    starts.add(() -> {
+                        together.await();
+                        return FileDisk.in(own).directory();
+                    });
                 }
                 for (Future<Path> made : nodes.invokeAll(starts)) {
                     assertThat(made.get()).isDirectory();
@@ -65,11 +64,10 @@ class FileDiskTest {
         Files.write(folder.resolve("note"), new byte[1]);
 
         FutureTask<Void> replacing =
-                repeat(
-                        change -> {
-                            Files.write(folder.resolve("next"), new byte[1 + change % 100]);
-                            disk.rename("next", "note");
-                        });
+                repeat(change -> {
+                    Files.write(folder.resolve("next"), new byte[1 + change % 100]);
+                    disk.rename("next", "note");
+                });
         while (!replacing.isDone()) {
             try (DiskFile file = disk.open("note", false)) {
                 assertThat(file.size()).isEqualTo(file.read(0, ByteBuffer.allocate(100)));
@@ -83,11 +81,10 @@ class FileDiskTest {
         FileDisk disk = FileDisk.in(folder);
 
         FutureTask<Void> removing =
-                repeat(
-                        change -> {
-                            Files.createFile(folder.resolve("segment"));
-                            disk.remove("segment");
-                        });
+                repeat(change -> {
+                    Files.createFile(folder.resolve("segment"));
+                    disk.remove("segment");
+                });
         while (!removing.isDone()) {
             openIfPresent(disk, "segment");
         }
@@ -104,17 +101,16 @@ class FileDiskTest {
         try (DiskFile file = FileDisk.in(folder).open("segment", false)) {
             Semaphore ready = new Semaphore(1);
             FutureTask<Void> reading =
-                    new FutureTask<>(
-                            () -> {
-                                for (int seen = 0; seen < INTERRUPTS; ) {
-                                    assertReads(file, bytes);
-                                    if (Thread.interrupted()) {
-                                        seen++;
-                                        ready.release();
-                                    }
-                                }
-                                return null;
-                            });
+                    new FutureTask<>(() -> {
+                        for (int seen = 0; seen < INTERRUPTS; ) {
+                            assertReads(file, bytes);
+                            if (Thread.interrupted()) {
+                                seen++;
+                                ready.release();
+                            }
+                        }
+                        return null;
+                    });
             Thread reader = new Thread(reading);
             reader.start();
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
@@ -200,13 +196,12 @@ class FileDiskTest {
 
     private static FutureTask<Void> repeat(Change change) {
         FutureTask<Void> task =
-                new FutureTask<>(
-                        () -> {
-                            for (int number = 0; number < CHANGES; number++) {
-                                change.make(number);
-                            }
-                            return null;
-                        });
+                new FutureTask<>(() -> {
+                    for (int number = 0; number < CHANGES; number++) {
+                        change.make(number);
+                    }
+                    return null;
+                });
         new Thread(task).start();
         return task;
     }

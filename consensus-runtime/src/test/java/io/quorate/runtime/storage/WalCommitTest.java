@@ -43,14 +43,13 @@ class WalCommitTest {
     @Test
     void theAppendsOfABurstWakeTheLaneAtItsEnd() {
         WalNode node = WalNode.open(new TestDisk()).run();
-        Burst.run(
-                () -> {
-                    node.log(0).append("a");
-                    node.run();
-                    node.log(1).append("b");
-                    assertThat(node.log(0).durable).isEmpty();
-                    assertThat(node.storage.lane().isBusy()).isTrue();
-                });
+        Burst.run(() -> {
+            node.log(0).append("a");
+            node.run();
+            node.log(1).append("b");
+            assertThat(node.log(0).durable).isEmpty();
+            assertThat(node.storage.lane().isBusy()).isTrue();
+        });
         node.run();
         assertThat(node.log(0).durable).containsExactly(1L);
         assertThat(node.log(1).durable).containsExactly(1L);
@@ -59,15 +58,14 @@ class WalCommitTest {
     @Test
     void anAppendDoesNotWaitForAnotherThreadsBurst() {
         WalNode node = WalNode.open(new TestDisk()).run();
-        Burst.run(
-                () -> {
-                    node.log(0).append("a");
-                    CompletableFuture.runAsync(
-                                    () -> node.log(1).append("b"), task -> new Thread(task).start())
-                            .join();
-                    node.run();
-                    assertThat(node.log(1).durable).containsExactly(1L);
-                });
+        Burst.run(() -> {
+            node.log(0).append("a");
+            CompletableFuture.runAsync(
+                            () -> node.log(1).append("b"), task -> new Thread(task).start())
+                    .join();
+            node.run();
+            assertThat(node.log(1).durable).containsExactly(1L);
+        });
         assertThat(node.runOne()).as("a wake-up with nothing to commit").isFalse();
     }
 

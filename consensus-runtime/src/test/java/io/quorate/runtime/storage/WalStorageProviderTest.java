@@ -338,23 +338,21 @@ class WalStorageProviderTest {
             for (int i = 0; i < groups; i++) {
                 int group = i;
                 Thread thread =
-                        new Thread(
-                                () -> {
-                                    try {
-                                        ReplicaLog log = storage.openLog(group, silent());
-                                        for (int n = 1; n <= count; n++) {
-                                            long lsn = log.append(List.of(payload(group, n)));
-                                            assertThat(lsn).isEqualTo(n);
-                                            int back = n - n % 7;
-                                            if (back > 0) {
-                                                assertThat(log.read(back))
-                                                        .isEqualTo(payload(group, back));
-                                            }
-                                        }
-                                    } catch (Throwable e) {
-                                        failures.add(e);
+                        new Thread(() -> {
+                            try {
+                                ReplicaLog log = storage.openLog(group, silent());
+                                for (int n = 1; n <= count; n++) {
+                                    long lsn = log.append(List.of(payload(group, n)));
+                                    assertThat(lsn).isEqualTo(n);
+                                    int back = n - n % 7;
+                                    if (back > 0) {
+                                        assertThat(log.read(back)).isEqualTo(payload(group, back));
                                     }
-                                });
+                                }
+                            } catch (Throwable e) {
+                                failures.add(e);
+                            }
+                        });
                 threads.add(thread);
                 thread.start();
             }
@@ -369,11 +367,10 @@ class WalStorageProviderTest {
                 int of = group;
                 long[] seen = new long[1];
                 storage.openLog(group, silent())
-                        .replay(
-                                (lsn, bytes) -> {
-                                    assertThat(bytes).isEqualTo(payload(of, (int) lsn));
-                                    seen[0]++;
-                                });
+                        .replay((lsn, bytes) -> {
+                            assertThat(bytes).isEqualTo(payload(of, (int) lsn));
+                            seen[0]++;
+                        });
                 assertThat(seen[0]).isEqualTo(count);
             }
         }

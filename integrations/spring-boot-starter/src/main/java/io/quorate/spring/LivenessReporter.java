@@ -26,9 +26,8 @@ final class LivenessReporter implements ApplicationListener<ApplicationReadyEven
         CompletableFuture<ConsensusError> failure = new CompletableFuture<>();
         replica.engine().addListener(event -> replica.failure().ifPresent(failure::complete));
         replica.failure().ifPresent(failure::complete);
-        failure.thenAccept(
-                why ->
-                        AvailabilityChangeEvent.publish(
-                                ready.getApplicationContext(), why, LivenessState.BROKEN));
+        failure.thenAccept(why ->
+                AvailabilityChangeEvent.publish(
+                        ready.getApplicationContext(), why, LivenessState.BROKEN));
     }
 }

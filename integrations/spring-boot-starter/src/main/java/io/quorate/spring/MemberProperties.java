@@ -48,11 +48,10 @@ final class MemberProperties {
                 new Member(NodeId.parse(idAndAddress[0]), idAndAddress[1].strip(), "", role);
         transport
                 .addressProblem(member.address())
-                .ifPresent(
-                        problem -> {
-                            throw new IllegalArgumentException(
-                                    "the address of node " + member.id() + ": " + problem);
-                        });
+                .ifPresent(problem -> {
+                    throw new IllegalArgumentException(
+                            "the address of node " + member.id() + ": " + problem);
+                });
         return member;
     }
 }

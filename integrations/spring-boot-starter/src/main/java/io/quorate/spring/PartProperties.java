@@ -24,12 +24,10 @@ record PartProperties<P extends Provider>(
     PartProperties {
         Map<String, Map<String, String>> byName = new LinkedHashMap<>();
         // As for keys, the first of several spellings has the highest precedence.
-        written.forEach(
-                (name, settings) ->
-                        settings.forEach(
-                                byName.computeIfAbsent(
-                                                TypedText.word(name), any -> new LinkedHashMap<>())
-                                        ::putIfAbsent));
+        written.forEach((name, settings) ->
+                settings.forEach(
+                        byName.computeIfAbsent(TypedText.word(name), any -> new LinkedHashMap<>())
+                                ::putIfAbsent));
         written = byName;
     }
 

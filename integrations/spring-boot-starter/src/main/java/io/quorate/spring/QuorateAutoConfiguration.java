@@ -77,12 +77,11 @@ public class QuorateAutoConfiguration {
             ObjectProvider<ReplicaNodeCustomizer> customizers) {
         ReplicaNodeBuilder builder = new ReplicaSetup(properties).nodeBuilder();
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-        return OpenParts.open(
-                parts -> {
-                    ReplicaNode node = parts.add(builder.start());
-                    node.groups().forEach(group -> node.open(group, states.of(group)));
-                    return node;
-                });
+        return OpenParts.open(parts -> {
+            ReplicaNode node = parts.add(builder.start());
+            node.groups().forEach(group -> node.open(group, states.of(group)));
+            return node;
+        });
     }
 
     @Bean
@@ -160,10 +159,9 @@ public class QuorateAutoConfiguration {
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             return Binder.get(context.getEnvironment())
                     .bind("quorate.enabled", Boolean.class)
-                    .orElseGet(
-                            () ->
-                                    isGiven(context, "quorate.members")
-                                            || !isGiven(context, "quorate.client.endpoints"));
+                    .orElseGet(() ->
+                            isGiven(context, "quorate.members")
+                                    || !isGiven(context, "quorate.client.endpoints"));
         }
     }
 }

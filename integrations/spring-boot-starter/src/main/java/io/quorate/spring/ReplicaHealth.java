@@ -66,22 +66,16 @@ record ReplicaHealth(String status, Map<String, Object> details) {
         }
         // The read waits for an election, as a command does.
         return readProblem(replica)
-                .map(
-                        problem ->
-                                replica.engine().status().leader().isEmpty()
-                                        ? "knows no leader"
-                                        : problem)
+                .map(problem ->
+                        replica.engine().status().leader().isEmpty() ? "knows no leader" : problem)
                 .or(() -> replica.writeProblem().map(why -> "takes no commands: " + why));
     }
 
     private static Optional<String> readProblem(Replica replica) {
         return TimedJoin.orElse(
                 replica.read(Optional::<String>empty)
-                        .exceptionally(
-                                e ->
-                                        Optional.of(
-                                                "could not read: "
-                                                        + FutureFailure.of(e).getMessage())),
+                        .exceptionally(e ->
+                                Optional.of("could not read: " + FutureFailure.of(e).getMessage())),
                 Duration.ofMillis(READ_MILLIS_MAX),
                 Optional.of("could not read within " + READ_MILLIS_MAX + " ms"));
     }

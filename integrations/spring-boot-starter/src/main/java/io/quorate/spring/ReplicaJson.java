@@ -66,12 +66,11 @@ final class ReplicaJson {
         }
         return groups.entrySet().stream()
                 .max(Map.Entry.comparingByValue(BACKUP_TROUBLE))
-                .map(
-                        worst -> {
-                            Map<String, Object> details = of(worst.getValue());
-                            details.put("group", worst.getKey());
-                            return details;
-                        });
+                .map(worst -> {
+                    Map<String, Object> details = of(worst.getValue());
+                    details.put("group", worst.getKey());
+                    return details;
+                });
     }
 
     private static void putConcerns(List<Concern> concerns, Map<String, Object> details) {
@@ -90,15 +89,14 @@ final class ReplicaJson {
         return Map.of(
                 "members",
                 membership.members().stream()
-                        .map(
-                                member ->
-                                        Map.of(
-                                                "node",
-                                                member.id().value(),
-                                                "address",
-                                                member.address(),
-                                                "votes",
-                                                member.isVoter()))
+                        .map(member ->
+                                Map.of(
+                                        "node",
+                                        member.id().value(),
+                                        "address",
+                                        member.address(),
+                                        "votes",
+                                        member.isVoter()))
                         .toList());
     }
 
@@ -110,17 +108,16 @@ final class ReplicaJson {
                 comparison.isEqual(),
                 "members",
                 comparison.members().stream()
-                        .map(
-                                member ->
-                                        Map.of(
-                                                "node",
-                                                member.node().value(),
-                                                "verdict",
-                                                member.verdict().name().toLowerCase(Locale.ROOT),
-                                                "digest",
-                                                member.digest().toHex(),
-                                                "detail",
-                                                member.detail()))
+                        .map(member ->
+                                Map.of(
+                                        "node",
+                                        member.node().value(),
+                                        "verdict",
+                                        member.verdict().name().toLowerCase(Locale.ROOT),
+                                        "digest",
+                                        member.digest().toHex(),
+                                        "detail",
+                                        member.detail()))
                         .toList());
     }
 

@@ -186,11 +186,10 @@ record ReplicaSetup(QuorateProperties properties) {
         BackupSchedulerProvider provider =
                 Providers.services(BackupSchedulerProvider.class)
                         .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        PropertyChecks.invalid(
-                                                "backup",
-                                                "add the module consensus-backup to the class path"));
+                        .orElseThrow(() ->
+                                PropertyChecks.invalid(
+                                        "backup",
+                                        "add the module consensus-backup to the class path"));
         return Optional.of(
                 PropertyChecks.parsed("backup", () -> PartProperties.settings(provider, written)));
     }
@@ -207,13 +206,12 @@ record ReplicaSetup(QuorateProperties properties) {
         return ids.stream()
                 .filter(id -> node != null && id.value() == node)
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                PropertyChecks.invalid(
-                                        "node",
-                                        (node == null ? "it is missing" : node + " is not a member")
-                                                + "; set it to this instance's ID, one of "
-                                                + ids));
+                .orElseThrow(() ->
+                        PropertyChecks.invalid(
+                                "node",
+                                (node == null ? "it is missing" : node + " is not a member")
+                                        + "; set it to this instance's ID, one of "
+                                        + ids));
     }
 
     private Path directory() {

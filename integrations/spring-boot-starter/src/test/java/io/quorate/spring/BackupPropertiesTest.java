@@ -57,20 +57,19 @@ class BackupPropertiesTest {
     void healthAndMetricsShowHowFarTheBackupsReach() {
         application
                 .withBean(Sum.class)
-                .run(
-                        context -> {
-                            Replica replica = context.getBean(Replica.class);
-                            replica.typed(context.getBean(Sum.class))
-                                    .submit(5L)
-                                    .toCompletableFuture()
-                                    .join();
-                            while (!backup(ReplicaHealth.of(replica)).containsKey("snapshotTime")) {
-                                Thread.sleep(10);
-                            }
-                            assertThat(gauge(context, "quorate.backup.position")).isPositive();
-                            assertThat(gauge(context, "quorate.backup.snapshot.age.seconds"))
-                                    .isBetween(0.0, 120.0);
-                        });
+                .run(context -> {
+                    Replica replica = context.getBean(Replica.class);
+                    replica.typed(context.getBean(Sum.class))
+                            .submit(5L)
+                            .toCompletableFuture()
+                            .join();
+                    while (!backup(ReplicaHealth.of(replica)).containsKey("snapshotTime")) {
+                        Thread.sleep(10);
+                    }
+                    assertThat(gauge(context, "quorate.backup.position")).isPositive();
+                    assertThat(gauge(context, "quorate.backup.snapshot.age.seconds"))
+                            .isBetween(0.0, 120.0);
+                });
     }
 
     @Test
@@ -78,22 +77,21 @@ class BackupPropertiesTest {
         Files.createFile(folder.resolve("store"));
         application
                 .withBean(GroupStateMachines.class, () -> group -> new Sum())
-                .run(
-                        context -> {
-                            ReplicaNode node = context.getBean(ReplicaNode.class);
-                            Sum sum = new Sum();
-                            node.add(7, Member.voters(address), sum)
-                                    .typed(sum)
-                                    .submit(5L)
-                                    .toCompletableFuture()
-                                    .join();
-                            while (!backup(ReplicaHealth.of(node)).containsKey("problem")) {
-                                Thread.sleep(10);
-                            }
-                            assertThat(ReplicaHealth.of(node).status()).isEqualTo("UP");
-                            assertThat(backup(ReplicaHealth.of(node)).get("group")).isEqualTo(7);
-                            assertThat(gauge(context, "quorate.node.backup.failing")).isOne();
-                        });
+                .run(context -> {
+                    ReplicaNode node = context.getBean(ReplicaNode.class);
+                    Sum sum = new Sum();
+                    node.add(7, Member.voters(address), sum)
+                            .typed(sum)
+                            .submit(5L)
+                            .toCompletableFuture()
+                            .join();
+                    while (!backup(ReplicaHealth.of(node)).containsKey("problem")) {
+                        Thread.sleep(10);
+                    }
+                    assertThat(ReplicaHealth.of(node).status()).isEqualTo("UP");
+                    assertThat(backup(ReplicaHealth.of(node)).get("group")).isEqualTo(7);
+                    assertThat(gauge(context, "quorate.node.backup.failing")).isOne();
+                });
     }
 
     @Test
@@ -101,10 +99,9 @@ class BackupPropertiesTest {
         application
                 .withBean(Sum.class)
                 .withPropertyValues("quorate.backup.folder=")
-                .run(
-                        context ->
-                                assertThat(ReplicaJson.details(context.getBean(Replica.class)))
-                                        .doesNotContainKey("backup"));
+                .run(context ->
+                        assertThat(ReplicaJson.details(context.getBean(Replica.class)))
+                                .doesNotContainKey("backup"));
     }
 
     @ParameterizedTest
@@ -121,11 +118,10 @@ class BackupPropertiesTest {
         application
                 .withBean(Sum.class)
                 .withPropertyValues("quorate.backup." + property)
-                .run(
-                        context ->
-                                assertThat(context)
-                                        .getFailure()
-                                        .hasMessageContainingAll("quorate.backup: ", message));
+                .run(context ->
+                        assertThat(context)
+                                .getFailure()
+                                .hasMessageContainingAll("quorate.backup: ", message));
         assertThat(folder).isEmptyDirectory();
     }
 

@@ -94,36 +94,33 @@ class StarterTest {
 
     @Test
     void aReplicaIsOutOfServiceOnlyWhileItWaitsAtAFailedCommand() {
-        application.run(
-                context -> {
-                    Replica replica = context.getBean(Replica.class);
-                    add(context, 5);
-                    String absent = "127.0.0.1:" + UnusedPorts.find(1).get(0);
-                    replica.admin()
-                            .add(new Member(NodeId.of(2), absent, "", Member.Role.LEARNER))
-                            .toCompletableFuture()
-                            .join();
+        application.run(context -> {
+            Replica replica = context.getBean(Replica.class);
+            add(context, 5);
+            String absent = "127.0.0.1:" + UnusedPorts.find(1).get(0);
+            replica.admin()
+                    .add(new Member(NodeId.of(2), absent, "", Member.Role.LEARNER))
+                    .toCompletableFuture()
+                    .join();
 
-                    replica.submit(Codec.LONG.encode(Sum.FAILING));
-                    while (replica.admin().failedCommands().pending().isEmpty()) {
-                        Thread.sleep(10);
-                    }
-                    long position =
-                            replica.admin().failedCommands().pending().orElseThrow().position();
-                    assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
-                    assertThat(health(context).getDetails())
-                            .containsEntry(
-                                    "problem",
-                                    "the replica waits at the failed command at position "
-                                            + position);
+            replica.submit(Codec.LONG.encode(Sum.FAILING));
+            while (replica.admin().failedCommands().pending().isEmpty()) {
+                Thread.sleep(10);
+            }
+            long position = replica.admin().failedCommands().pending().orElseThrow().position();
+            assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+            assertThat(health(context).getDetails())
+                    .containsEntry(
+                            "problem",
+                            "the replica waits at the failed command at position " + position);
 
-                    replica.admin().rejectCommand(position).toCompletableFuture().join();
-                    while (!health(context).getStatus().equals(Status.UP)) {
-                        Thread.sleep(10);
-                    }
-                    assertThat(health(context).getDetails().toString())
-                            .contains("has skipped the command at position " + position);
-                });
+            replica.admin().rejectCommand(position).toCompletableFuture().join();
+            while (!health(context).getStatus().equals(Status.UP)) {
+                Thread.sleep(10);
+            }
+            assertThat(health(context).getDetails().toString())
+                    .contains("has skipped the command at position " + position);
+        });
     }
 
     @ParameterizedTest
@@ -136,20 +133,18 @@ class StarterTest {
                         "quorate.transports."
                                 + transport.toUpperCase(Locale.ROOT)
                                 + ".compression=NONE")
-                .run(
-                        context -> {
-                            assertThat(add(context, 5)).isEqualTo(5);
-                            while (!health(context).getStatus().equals(Status.UP)) {
-                                Thread.sleep(10);
-                            }
-                            assertThat(health(context).getDetails())
-                                    .containsEntry("engine", engine)
-                                    .containsEntry("leader", 1);
-                            MeterRegistry registry = new SimpleMeterRegistry();
-                            context.getBean(MeterBinder.class).bindTo(registry);
-                            assertThat(registry.get("quorate.leading").gauge().value())
-                                    .isEqualTo(1);
-                        });
+                .run(context -> {
+                    assertThat(add(context, 5)).isEqualTo(5);
+                    while (!health(context).getStatus().equals(Status.UP)) {
+                        Thread.sleep(10);
+                    }
+                    assertThat(health(context).getDetails())
+                            .containsEntry("engine", engine)
+                            .containsEntry("leader", 1);
+                    MeterRegistry registry = new SimpleMeterRegistry();
+                    context.getBean(MeterBinder.class).bindTo(registry);
+                    assertThat(registry.get("quorate.leading").gauge().value()).isEqualTo(1);
+                });
     }
 
     @ParameterizedTest
@@ -205,24 +200,22 @@ class StarterTest {
                         "quorate.transport-change.to=thrift",
                         "quorate.transport-change.port-offset=" + (ports.get(1) - ports.get(0)),
                         "quorate.transport-change.settings.connect-timeout=5s")
-                .run(
-                        context -> {
-                            new Socket(InetAddress.getLoopbackAddress(), ports.get(1)).close();
-                            assertThat(health(context).getDetails().get("concerns"))
-                                    .asString()
-                                    .contains("to thrift without TLS", "step 2 is safe");
-                        });
+                .run(context -> {
+                    new Socket(InetAddress.getLoopbackAddress(), ports.get(1)).close();
+                    assertThat(health(context).getDetails().get("concerns"))
+                            .asString()
+                            .contains("to thrift without TLS", "step 2 is safe");
+                });
     }
 
     @Test
     void aStateMachineIsNeededUnlessTheStarterIsDisabled() {
-        withoutState.run(
-                context ->
-                        assertThat(
-                                        new StartFailureAnalyzer()
-                                                .analyze(context.getStartupFailure())
-                                                .getDescription())
-                                .contains("no bean is a StateMachine"));
+        withoutState.run(context ->
+                assertThat(
+                                new StartFailureAnalyzer()
+                                        .analyze(context.getStartupFailure())
+                                        .getDescription())
+                        .contains("no bean is a StateMachine"));
         withoutState
                 .withPropertyValues("quorate.enabled=false")
                 .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(Replica.class));
@@ -237,26 +230,22 @@ class StarterTest {
                         "quorate.engines.raft.kept-entries=3",
                         "quorate.engines.raft.snapshot_entries=30",
                         "quorate.engines.raft.preVote=false")
-                .withInitializer(
-                        context -> {
-                            context.getEnvironment()
-                                    .getPropertySources()
-                                    .addFirst(
-                                            new SystemEnvironmentPropertySource(
-                                                    "systemEnvironment", variables));
-                        })
-                .run(
-                        context ->
-                                assertThat(
-                                                ((SwitchableEngine)
-                                                                context.getBean(Replica.class)
-                                                                        .engine())
-                                                        .settings()
-                                                        .toString())
-                                        .contains(
-                                                "kept_entries=7",
-                                                "snapshot_entries=30,",
-                                                "pre_vote=false"));
+                .withInitializer(context -> {
+                    context.getEnvironment()
+                            .getPropertySources()
+                            .addFirst(
+                                    new SystemEnvironmentPropertySource(
+                                            "systemEnvironment", variables));
+                })
+                .run(context ->
+                        assertThat(
+                                        ((SwitchableEngine) context.getBean(Replica.class).engine())
+                                                .settings()
+                                                .toString())
+                                .contains(
+                                        "kept_entries=7",
+                                        "snapshot_entries=30,",
+                                        "pre_vote=false"));
     }
 
     @Test
@@ -268,54 +257,49 @@ class StarterTest {
                         "quorate.members=4=" + address + ",2=127.0.0.1:" + ports.get(0),
                         "quorate.learners=9=127.0.0.1:" + ports.get(1),
                         "quorate.submit.timeout=50ms")
-                .run(
-                        context -> {
-                            assertThat(
-                                            context.getBean(Replica.class)
-                                                    .engine()
-                                                    .status()
-                                                    .membership()
-                                                    .members())
-                                    .extracting(member -> member.id() + " " + member.role())
-                                    .containsExactlyInAnyOrder(
-                                            "2 VOTER", "4 VOTER", "9 " + Member.Role.LEARNER);
-                            assertThat(health(context).getStatus())
-                                    .isEqualTo(Status.OUT_OF_SERVICE);
-                            assertThat(health(context).getDetails())
-                                    .containsEntry("problem", "the replica knows no leader");
-                            assertThat(
-                                            context.getBean(ReplicaEndpoint.class)
-                                                    .changeEngine("paxos")
-                                                    .getStatus())
-                                    .isEqualTo(409);
-                            assertThatThrownBy(() -> add(context, 1)).hasMessageContaining("50 ms");
-                        });
+                .run(context -> {
+                    assertThat(
+                                    context.getBean(Replica.class)
+                                            .engine()
+                                            .status()
+                                            .membership()
+                                            .members())
+                            .extracting(member -> member.id() + " " + member.role())
+                            .containsExactlyInAnyOrder(
+                                    "2 VOTER", "4 VOTER", "9 " + Member.Role.LEARNER);
+                    assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+                    assertThat(health(context).getDetails())
+                            .containsEntry("problem", "the replica knows no leader");
+                    assertThat(
+                                    context.getBean(ReplicaEndpoint.class)
+                                            .changeEngine("paxos")
+                                            .getStatus())
+                            .isEqualTo(409);
+                    assertThatThrownBy(() -> add(context, 1)).hasMessageContaining("50 ms");
+                });
     }
 
     @Test
     void theEndpointChangesTheEngineAndARestartNeedsNoOtherProperty() {
         application
                 .withPropertyValues("quorate.engines.paxos.priority=42")
-                .run(
-                        context -> {
-                            add(context, 5);
-                            ReplicaEndpoint endpoint = context.getBean(ReplicaEndpoint.class);
-                            assertThat(endpoint.changeEngine("zab").getStatus()).isEqualTo(400);
-                            assertThat(endpoint.changeEngine("paxos").getBody())
-                                    .containsEntry("engine", "paxos");
-                            assertThat(
-                                            ((SwitchableEngine)
-                                                            context.getBean(Replica.class).engine())
-                                                    .settings()
-                                                    .number("priority"))
-                                    .isEqualTo(42);
-                        });
-        application.run(
-                context -> {
-                    assertThat(add(context, 2)).isEqualTo(7);
-                    assertThat(context.getBean(ReplicaEndpoint.class).status())
+                .run(context -> {
+                    add(context, 5);
+                    ReplicaEndpoint endpoint = context.getBean(ReplicaEndpoint.class);
+                    assertThat(endpoint.changeEngine("zab").getStatus()).isEqualTo(400);
+                    assertThat(endpoint.changeEngine("paxos").getBody())
                             .containsEntry("engine", "paxos");
+                    assertThat(
+                                    ((SwitchableEngine) context.getBean(Replica.class).engine())
+                                            .settings()
+                                            .number("priority"))
+                            .isEqualTo(42);
                 });
+        application.run(context -> {
+            assertThat(add(context, 2)).isEqualTo(7);
+            assertThat(context.getBean(ReplicaEndpoint.class).status())
+                    .containsEntry("engine", "paxos");
+        });
     }
 
     @Test
@@ -325,12 +309,11 @@ class StarterTest {
                 application.withPropertyValues("quorate.admin.listen=127.0.0.1:" + port);
         open.run(context -> new Socket(InetAddress.getLoopbackAddress(), port).close());
         open.withPropertyValues("quorate.admin.tls-kye=key.pem")
-                .run(
-                        context ->
-                                assertThat(context)
-                                        .getFailure()
-                                        .hasStackTraceContaining("quorate.admin: ")
-                                        .hasStackTraceContaining("tls-kye"));
+                .run(context ->
+                        assertThat(context)
+                                .getFailure()
+                                .hasStackTraceContaining("quorate.admin: ")
+                                .hasStackTraceContaining("tls-kye"));
     }
 
     @Test
@@ -348,69 +331,54 @@ class StarterTest {
         application
                 .withPropertyValues(
                         "quorate.client-port.listen=" + port, "quorate.client-port.feeds-max=1")
-                .run(
-                        replica ->
-                                client.run(
-                                        context -> {
-                                            RemoteGroup<Long, Long> sum =
-                                                    context.getBean(RemoteClient.class)
-                                                            .typed(Codec.LONG, Codec.LONG);
-                                            assertThat(sum.submit(5L).toCompletableFuture().join())
-                                                    .isEqualTo(5);
-                                            assertThat(context).doesNotHaveBean(Replica.class);
-                                        }));
+                .run(replica ->
+                        client.run(context -> {
+                            RemoteGroup<Long, Long> sum =
+                                    context.getBean(RemoteClient.class)
+                                            .typed(Codec.LONG, Codec.LONG);
+                            assertThat(sum.submit(5L).toCompletableFuture().join()).isEqualTo(5);
+                            assertThat(context).doesNotHaveBean(Replica.class);
+                        }));
         client.withClassLoader(new FilteredClassLoader(RemoteClient.class))
-                .run(
-                        context ->
-                                assertThat(context)
-                                        .getFailure()
-                                        .hasStackTraceContaining(
-                                                "add the dependency io.quorate:consensus-client"));
+                .run(context ->
+                        assertThat(context)
+                                .getFailure()
+                                .hasStackTraceContaining(
+                                        "add the dependency io.quorate:consensus-client"));
         client.withPropertyValues("quorate.client.tls-key=key.pem")
-                .run(
-                        context ->
-                                assertThat(context)
-                                        .getFailure()
-                                        .hasStackTraceContaining(
-                                                "quorate.client.tls-certificate: "));
+                .run(context ->
+                        assertThat(context)
+                                .getFailure()
+                                .hasStackTraceContaining("quorate.client.tls-certificate: "));
     }
 
     @Test
     void theEndpointNamesWhatARequestLacks() {
-        application.run(
-                context -> {
-                    ReplicaEndpoint endpoint = context.getBean(ReplicaEndpoint.class);
-                    Map.of(
-                                    "grow",
-                                    "none of the operations",
-                                    "add",
-                                    "needs the field 'address'",
-                                    "remove",
-                                    "no member votes")
-                            .forEach(
-                                    (operation, problem) -> {
-                                        WebEndpointResponse<Map<String, Object>> answer =
-                                                endpoint.run(operation, 1, null, null, null);
-                                        assertThat(answer.getStatus()).isEqualTo(400);
-                                        assertThat(answer.getBody().get("error"))
-                                                .asString()
-                                                .contains(problem);
-                                    });
-                    add(context, 1);
-                    assertThat(endpoint.run("snapshot", null, null, null, null).getBody())
-                            .containsKey("position");
-                    assertThat(endpoint.run("digest", null, null, null, null).getBody())
-                            .containsEntry("equal", true);
-                    try (InputStream backup =
-                            context.getBean(BackupEndpoint.class)
-                                    .backup(null)
-                                    .getBody()
-                                    .getInputStream()) {
-                        assertThat(backup)
-                                .asString(StandardCharsets.ISO_8859_1)
-                                .startsWith("QUORATEB");
-                    }
-                });
+        application.run(context -> {
+            ReplicaEndpoint endpoint = context.getBean(ReplicaEndpoint.class);
+            Map.of(
+                            "grow",
+                            "none of the operations",
+                            "add",
+                            "needs the field 'address'",
+                            "remove",
+                            "no member votes")
+                    .forEach((operation, problem) -> {
+                        WebEndpointResponse<Map<String, Object>> answer =
+                                endpoint.run(operation, 1, null, null, null);
+                        assertThat(answer.getStatus()).isEqualTo(400);
+                        assertThat(answer.getBody().get("error")).asString().contains(problem);
+                    });
+            add(context, 1);
+            assertThat(endpoint.run("snapshot", null, null, null, null).getBody())
+                    .containsKey("position");
+            assertThat(endpoint.run("digest", null, null, null, null).getBody())
+                    .containsEntry("equal", true);
+            try (InputStream backup =
+                    context.getBean(BackupEndpoint.class).backup(null).getBody().getInputStream()) {
+                assertThat(backup).asString(StandardCharsets.ISO_8859_1).startsWith("QUORATEB");
+            }
+        });
     }
 
     @Test
@@ -420,68 +388,50 @@ class StarterTest {
                 withoutState.withBean(
                         GroupStateMachines.class,
                         () -> group -> sums.compute(group, (number, old) -> new Sum()));
-        many.run(
-                context -> {
-                    Sum sum = new Sum();
-                    Replica added =
-                            context.getBean(ReplicaNode.class).add(7, Member.voters(address), sum);
-                    added.typed(sum).submit(5L).toCompletableFuture().join();
-                });
-        many.run(
-                context -> {
-                    Replica opened = context.getBean(ReplicaNode.class).replica(7).orElseThrow();
-                    assertThat(opened.typed(sums.get(7)).submit(2L).toCompletableFuture().join())
-                            .isEqualTo(7);
+        many.run(context -> {
+            Sum sum = new Sum();
+            Replica added = context.getBean(ReplicaNode.class).add(7, Member.voters(address), sum);
+            added.typed(sum).submit(5L).toCompletableFuture().join();
+        });
+        many.run(context -> {
+            Replica opened = context.getBean(ReplicaNode.class).replica(7).orElseThrow();
+            assertThat(opened.typed(sums.get(7)).submit(2L).toCompletableFuture().join())
+                    .isEqualTo(7);
 
-                    ReplicaNodeEndpoint endpoint = context.getBean(ReplicaNodeEndpoint.class);
-                    assertThat(
-                                    endpoint.run(7, "switch-engine", null, null, null, "paxos")
-                                            .getBody())
-                            .containsEntry("engine", "paxos");
-                    assertThat(endpoint.run(8, "members", null, null, null, null).getStatus())
-                            .isEqualTo(404);
-                    assertThat(health(context).getStatus()).isEqualTo(Status.UP);
-                    assertThat(context)
-                            .hasSingleBean(ReplicaNodeMetrics.class)
-                            .doesNotHaveBean(Replica.class);
-                });
+            ReplicaNodeEndpoint endpoint = context.getBean(ReplicaNodeEndpoint.class);
+            assertThat(endpoint.run(7, "switch-engine", null, null, null, "paxos").getBody())
+                    .containsEntry("engine", "paxos");
+            assertThat(endpoint.run(8, "members", null, null, null, null).getStatus())
+                    .isEqualTo(404);
+            assertThat(health(context).getStatus()).isEqualTo(Status.UP);
+            assertThat(context)
+                    .hasSingleBean(ReplicaNodeMetrics.class)
+                    .doesNotHaveBean(Replica.class);
+        });
     }
 
     @Test
     void aFailedReplicaIsDownAndTheApplicationBroken() {
-        withOwnLoader(
-                () ->
-                        application.run(
-                                context -> {
-                                    ConfigurableApplicationContext source =
-                                            context.getSourceApplicationContext();
-                                    CompletableFuture<Object> state = new CompletableFuture<>();
-                                    source.addApplicationListener(
-                                            event -> {
-                                                if (event
-                                                        instanceof
-                                                        AvailabilityChangeEvent<?> change) {
-                                                    state.complete(
-                                                            List.of(
-                                                                    change.getState(),
-                                                                    Thread.currentThread()
-                                                                            .getContextClassLoader()));
-                                                }
-                                            });
-                                    source.publishEvent(
-                                            new ApplicationReadyEvent(
-                                                    new SpringApplication(),
-                                                    new String[0],
-                                                    source,
-                                                    Duration.ZERO));
-                                    assertThatThrownBy(() -> add(context, Sum.FATAL));
-                                    assertThat(state.get())
-                                            .isEqualTo(
-                                                    List.of(
-                                                            LivenessState.BROKEN,
-                                                            source.getClassLoader()));
-                                    assertThat(health(context).getStatus()).isEqualTo(Status.DOWN);
-                                }));
+        withOwnLoader(() ->
+                application.run(context -> {
+                    ConfigurableApplicationContext source = context.getSourceApplicationContext();
+                    CompletableFuture<Object> state = new CompletableFuture<>();
+                    source.addApplicationListener(event -> {
+                        if (event instanceof AvailabilityChangeEvent<?> change) {
+                            state.complete(
+                                    List.of(
+                                            change.getState(),
+                                            Thread.currentThread().getContextClassLoader()));
+                        }
+                    });
+                    source.publishEvent(
+                            new ApplicationReadyEvent(
+                                    new SpringApplication(), new String[0], source, Duration.ZERO));
+                    assertThatThrownBy(() -> add(context, Sum.FATAL));
+                    assertThat(state.get())
+                            .isEqualTo(List.of(LivenessState.BROKEN, source.getClassLoader()));
+                    assertThat(health(context).getStatus()).isEqualTo(Status.DOWN);
+                }));
     }
 
     @Test
@@ -493,12 +443,11 @@ class StarterTest {
                         ReplicaCustomizer.class,
                         () ->
                                 builder ->
-                                        builder.listener(
-                                                event -> {
-                                                    if (event.kind() == EngineEvent.Kind.CLOSED) {
-                                                        closed.add("replica");
-                                                    }
-                                                }))
+                                        builder.listener(event -> {
+                                            if (event.kind() == EngineEvent.Kind.CLOSED) {
+                                                closed.add("replica");
+                                            }
+                                        }))
                 .run(context -> context.getBean(Sum.class).log = closed);
         assertThat(closed).containsExactly("added 3", "replica", "state machine");
     }
@@ -512,18 +461,16 @@ class StarterTest {
                                 "org.springframework.boot.health",
                                 "org.springframework.boot.actuate",
                                 "io.micrometer"))
-                .withInitializer(
-                        context ->
-                                context.addBeanFactoryPostProcessor(
-                                        new LazyInitializationBeanFactoryPostProcessor()))
-                .run(
-                        context -> {
-                            assertThat(folder).isNotEmptyDirectory();
-                            assertThat(context)
-                                    .doesNotHaveBean("quorateMetrics")
-                                    .doesNotHaveBean("quorateHealthIndicator")
-                                    .doesNotHaveBean(TypedReplica.class);
-                        });
+                .withInitializer(context ->
+                        context.addBeanFactoryPostProcessor(
+                                new LazyInitializationBeanFactoryPostProcessor()))
+                .run(context -> {
+                    assertThat(folder).isNotEmptyDirectory();
+                    assertThat(context)
+                            .doesNotHaveBean("quorateMetrics")
+                            .doesNotHaveBean("quorateHealthIndicator")
+                            .doesNotHaveBean(TypedReplica.class);
+                });
     }
 
     @Test

@@ -144,10 +144,8 @@ public final class CommandReference {
             }
         }
         writeTable("argument", rows);
-        elsewhere.forEach(
-                (link, names) ->
-                        page.append(
-                                "As in %s: `%s`.\n\n".formatted(link, String.join("`, `", names))));
+        elsewhere.forEach((link, names) ->
+                page.append("As in %s: `%s`.\n\n".formatted(link, String.join("`, `", names))));
     }
 
     private static Map<String, String> rowsByName(CommandSpec command) {

@@ -22,14 +22,13 @@ final class Caller {
     static <T> CompletableFuture<T> of(Function<Caller, CompletableFuture<T>> write) {
         CompletableFuture<T> result = new CompletableFuture<>();
         write.apply(new Caller(result))
-                .whenComplete(
-                        (value, failure) -> {
-                            if (failure == null) {
-                                result.complete(value);
-                            } else {
-                                result.completeExceptionally(failure);
-                            }
-                        });
+                .whenComplete((value, failure) -> {
+                    if (failure == null) {
+                        result.complete(value);
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
+                });
         return result;
     }
 

@@ -109,19 +109,18 @@ final class Calls implements Client<NodeConnection>, AutoCloseable {
         this.cluster = choice;
         KvSecurity security = config.security().naming(choice);
         this.nodes =
-                new Nodes<>(
-                        endpoint ->
-                                new NodeConnection(
+                new Nodes<>(endpoint ->
+                        new NodeConnection(
+                                new ClusterConnection(
+                                        choice,
+                                        endpoint,
+                                        connector.apply(endpoint, security.forwarding())),
+                                () ->
                                         new ClusterConnection(
                                                 choice,
                                                 endpoint,
-                                                connector.apply(endpoint, security.forwarding())),
-                                        () ->
-                                                new ClusterConnection(
-                                                        choice,
-                                                        endpoint,
-                                                        connector.apply(endpoint, security)),
-                                        () -> choice.isPassedOver(endpoint)));
+                                                connector.apply(endpoint, security)),
+                                () -> choice.isPassedOver(endpoint)));
         this.routes =
                 new Routes<>(
                         nodes,

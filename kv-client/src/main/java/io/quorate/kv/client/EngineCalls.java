@@ -89,11 +89,8 @@ final class EngineCalls {
     private static boolean fulfils(ClusterEngine engine, ChangeEngineRequest request) {
         return engine.name().equals(request.getEngine())
                 && request.getSettingsMap().entrySet().stream()
-                        .allMatch(
-                                wanted ->
-                                        isSame(
-                                                engine.settings().get(wanted.getKey()),
-                                                wanted.getValue()));
+                        .allMatch(wanted ->
+                                isSame(engine.settings().get(wanted.getKey()), wanted.getValue()));
     }
 
     /** The cluster reports choices and units in their canonical letter case. */

@@ -69,9 +69,8 @@ final class KeyRanges {
     /** The ranges, ordered by column family and key. */
     List<KeyRange> list() {
         List<KeyRange> list = new ArrayList<>();
-        families.forEach(
-                (family, ranges) ->
-                        ranges.forEach((begin, end) -> list.add(new KeyRange(family, begin, end))));
+        families.forEach((family, ranges) ->
+                ranges.forEach((begin, end) -> list.add(new KeyRange(family, begin, end))));
         return list;
     }
 }

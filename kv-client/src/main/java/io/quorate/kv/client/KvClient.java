@@ -184,10 +184,9 @@ public final class KvClient implements AutoCloseable {
     }
 
     private CompletableFuture<Long> send(WriteRequest request) {
-        return Caller.of(
-                caller ->
-                        caller.step(() -> calls.write(KvMethod.WRITE, request))
-                                .thenApply(WriteReply::getVersion));
+        return Caller.of(caller ->
+                caller.step(() -> calls.write(KvMethod.WRITE, request))
+                        .thenApply(WriteReply::getVersion));
     }
 
     /**
@@ -282,11 +281,8 @@ public final class KvClient implements AutoCloseable {
         version.ifPresent(request::setVersion);
         GetRequest built = request.build();
         return calls.read(KvMethod.GET, built)
-                .thenApply(
-                        reply ->
-                                reply.getFound()
-                                        ? Optional.of(bytes(reply.getValue()))
-                                        : Optional.empty());
+                .thenApply(reply ->
+                        reply.getFound() ? Optional.of(bytes(reply.getValue())) : Optional.empty());
     }
 
     /**
@@ -419,19 +415,18 @@ public final class KvClient implements AutoCloseable {
     /** Statistics about the state of the node at the first endpoint. */
     public CompletableFuture<KvStatistics> statistics() {
         return calls.read(KvMethod.STATISTICS, StatisticsRequest.getDefaultInstance())
-                .thenApply(
-                        reply ->
-                                new KvStatistics(
-                                        reply.getVersion(),
-                                        reply.getOldestVersion(),
-                                        Math.toIntExact(reply.getHistoryVersions()),
-                                        reply.getHistoryBytes(),
-                                        Math.toIntExact(reply.getConflictSegments()),
-                                        Math.toIntExact(reply.getSessions()),
-                                        reply.getTimeMillis(),
-                                        new StoreSize(reply.getKeys(), reply.getBytes()),
-                                        reply.getCommitted(),
-                                        reply.getAborted()));
+                .thenApply(reply ->
+                        new KvStatistics(
+                                reply.getVersion(),
+                                reply.getOldestVersion(),
+                                Math.toIntExact(reply.getHistoryVersions()),
+                                reply.getHistoryBytes(),
+                                Math.toIntExact(reply.getConflictSegments()),
+                                Math.toIntExact(reply.getSessions()),
+                                reply.getTimeMillis(),
+                                new StoreSize(reply.getKeys(), reply.getBytes()),
+                                reply.getCommitted(),
+                                reply.getAborted()));
     }
 
     /**

@@ -155,16 +155,15 @@ public final class KvSession implements AutoCloseable {
                 .whenComplete((id, failure) -> forgetIf(failure != null, session))
                 .thenCompose(id -> session.numbers.next())
                 .thenCompose(number -> send(caller, command, session, number, deadline))
-                .handle(
-                        (reply, failure) -> {
-                            if (!isExpired(failure)) {
-                                return outcome(reply, failure);
-                            }
-                            forgetIf(true, session);
-                            return mayRenew
-                                    ? execute(caller, command, deadline, false)
-                                    : outcome(reply, failure);
-                        })
+                .handle((reply, failure) -> {
+                    if (!isExpired(failure)) {
+                        return outcome(reply, failure);
+                    }
+                    forgetIf(true, session);
+                    return mayRenew
+                            ? execute(caller, command, deadline, false)
+                            : outcome(reply, failure);
+                })
                 .thenCompose(outcome -> outcome);
     }
 
@@ -198,10 +197,9 @@ public final class KvSession implements AutoCloseable {
                 Requests.of(new KvCommand.OpenSession(timeoutMillis), Optional.empty());
         return calls.writeIdempotent(KvMethod.WRITE, request, deadline)
                 .thenApply(WriteReply::getVersion)
-                .exceptionally(
-                        failure -> {
-                            throw new CompletionException(notOpened(FutureFailure.of(failure)));
-                        });
+                .exceptionally(failure -> {
+                    throw new CompletionException(notOpened(FutureFailure.of(failure)));
+                });
     }
 
     private static KvClientException notOpened(Throwable failure) {

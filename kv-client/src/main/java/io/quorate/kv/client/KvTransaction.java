@@ -100,31 +100,25 @@ public final class KvTransaction {
 
     private CompletableFuture<Optional<Bytes>> get(
             String columnFamily, Bytes key, boolean addsToReadSet) {
-        return reading(
-                () -> {
-                    KeyRange point = KeyRange.point(columnFamily, key);
-                    NavigableMap<Bytes, Optional<Bytes>> own = writes.range(point);
-                    if (!own.isEmpty()) {
-                        return CompletableFuture.completedFuture(own.firstEntry().getValue());
-                    }
-                    if (writes.cleared().overlaps(point)) {
-                        return CompletableFuture.completedFuture(Optional.empty());
-                    }
-                    return readVersion()
-                            .thenCompose(
-                                    at ->
-                                            client.get(
-                                                    columnFamily,
-                                                    key,
-                                                    OptionalLong.of(at),
-                                                    ReadMode.LINEARIZABLE))
-                            .whenComplete(
-                                    (value, failure) -> {
-                                        if (addsToReadSet && failure == null) {
-                                            addToReadSet(point, List.of());
-                                        }
-                                    });
-                });
+        return reading(() -> {
+            KeyRange point = KeyRange.point(columnFamily, key);
+            NavigableMap<Bytes, Optional<Bytes>> own = writes.range(point);
+            if (!own.isEmpty()) {
+                return CompletableFuture.completedFuture(own.firstEntry().getValue());
+            }
+            if (writes.cleared().overlaps(point)) {
+                return CompletableFuture.completedFuture(Optional.empty());
+            }
+            return readVersion()
+                    .thenCompose(at ->
+                            client.get(
+                                    columnFamily, key, OptionalLong.of(at), ReadMode.LINEARIZABLE))
+                    .whenComplete((value, failure) -> {
+                        if (addsToReadSet && failure == null) {
+                            addToReadSet(point, List.of());
+                        }
+                    });
+        });
     }
 
     /** Reads a range of keys. */
@@ -138,31 +132,28 @@ public final class KvTransaction {
     }
 
     private CompletableFuture<RangeResult> range(RangeQuery query, boolean addsToReadSet) {
-        return reading(
-                () -> {
-                    NavigableMap<Bytes, Optional<Bytes>> own = writes.range(query.range());
-                    KeyRanges cleared = writes.cleared();
-                    List<KeyRange> written = written(query.columnFamily(), own, cleared);
-                    return readVersion()
-                            .thenCompose(
-                                    at ->
-                                            new MergedRange(
-                                                            query,
-                                                            part ->
-                                                                    client.range(
-                                                                            part,
-                                                                            OptionalLong.of(at),
-                                                                            ReadMode.LINEARIZABLE),
-                                                            own,
-                                                            cleared)
-                                                    .read())
-                            .whenComplete(
-                                    (result, failure) -> {
-                                        if (addsToReadSet && failure == null) {
-                                            addToReadSet(query.seenBy(result), written);
-                                        }
-                                    });
-                });
+        return reading(() -> {
+            NavigableMap<Bytes, Optional<Bytes>> own = writes.range(query.range());
+            KeyRanges cleared = writes.cleared();
+            List<KeyRange> written = written(query.columnFamily(), own, cleared);
+            return readVersion()
+                    .thenCompose(at ->
+                            new MergedRange(
+                                            query,
+                                            part ->
+                                                    client.range(
+                                                            part,
+                                                            OptionalLong.of(at),
+                                                            ReadMode.LINEARIZABLE),
+                                            own,
+                                            cleared)
+                                    .read())
+                    .whenComplete((result, failure) -> {
+                        if (addsToReadSet && failure == null) {
+                            addToReadSet(query.seenBy(result), written);
+                        }
+                    });
+        });
     }
 
     /**
@@ -339,10 +330,8 @@ public final class KvTransaction {
                 return submit(OptionalLong.empty());
             }
         }
-        return Caller.of(
-                caller ->
-                        readVersion()
-                                .thenCompose(at -> caller.step(() -> submit(OptionalLong.of(at)))));
+        return Caller.of(caller ->
+                readVersion().thenCompose(at -> caller.step(() -> submit(OptionalLong.of(at)))));
     }
 
     private synchronized CompletableFuture<Long> submit(OptionalLong at) {

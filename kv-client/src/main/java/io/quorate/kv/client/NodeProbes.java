@@ -30,10 +30,9 @@ record NodeProbes(KvClientConfig config, BiFunction<String, KvSecurity, KvConnec
                         StatusRequest.getDefaultInstance(),
                         ClusterChoice.probeNanos(config.timeout()))
                 .whenComplete((reply, failure) -> connection.close())
-                .thenApply(
-                        status ->
-                                new ClusterChoice.Unchecked(
-                                        status.getCluster() + "/" + status.getHistory(), ""));
+                .thenApply(status ->
+                        new ClusterChoice.Unchecked(
+                                status.getCluster() + "/" + status.getHistory(), ""));
     }
 
     @Override

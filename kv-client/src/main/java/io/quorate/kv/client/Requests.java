@@ -67,13 +67,12 @@ final class Requests {
 
     private static WriteRequest.Builder in(Optional<io.quorate.kv.SessionCall> session) {
         WriteRequest.Builder request = WriteRequest.newBuilder();
-        session.ifPresent(
-                call ->
-                        request.setSession(
-                                SessionCall.newBuilder()
-                                        .setSession(call.session())
-                                        .setSequence(call.sequence())
-                                        .setAcknowledged(call.acknowledged())));
+        session.ifPresent(call ->
+                request.setSession(
+                        SessionCall.newBuilder()
+                                .setSession(call.session())
+                                .setSequence(call.sequence())
+                                .setAcknowledged(call.acknowledged())));
         return request;
     }
 

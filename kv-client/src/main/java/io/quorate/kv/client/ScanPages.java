@@ -168,15 +168,14 @@ final class ScanPages {
                 ReadVersionRequest.newBuilder().setFreshness(freshness(mode)).build();
         long since = waitingSince();
         calls.read(KvMethod.READ_VERSION, request, since + calls.timeoutNanos())
-                .whenComplete(
-                        (reply, problem) -> {
-                            if (reply != null) {
-                                open(reply.getVersion());
-                            } else {
-                                KvClientException error = error(problem);
-                                retry(error, isFinal(error), since == waitingSince());
-                            }
-                        });
+                .whenComplete((reply, problem) -> {
+                    if (reply != null) {
+                        open(reply.getVersion());
+                    } else {
+                        KvClientException error = error(problem);
+                        retry(error, isFinal(error), since == waitingSince());
+                    }
+                });
     }
 
     private synchronized long waitingSince() {
@@ -290,14 +289,13 @@ final class ScanPages {
             return;
         }
         calls.pause(delayMillis)
-                .whenComplete(
-                        (over, closed) -> {
-                            if (closed == null) {
-                                findNode();
-                            } else {
-                                end(error(closed));
-                            }
-                        });
+                .whenComplete((over, closed) -> {
+                    if (closed == null) {
+                        findNode();
+                    } else {
+                        end(error(closed));
+                    }
+                });
     }
 
     /**
@@ -328,18 +326,17 @@ final class ScanPages {
         }
         long pauseMillis = TimeUnit.NANOSECONDS.toMillis(pauseNanos) + 1;
         calls.pause(Math.max(CHECK_MILLIS_MIN, pauseMillis))
-                .whenComplete(
-                        (over, closed) -> {
-                            synchronized (this) {
-                                checkScheduled = false;
-                            }
-                            if (closed == null) {
-                                cancelIfSilent();
-                                scheduleSilenceCheck();
-                            } else {
-                                end(error(closed));
-                            }
-                        });
+                .whenComplete((over, closed) -> {
+                    synchronized (this) {
+                        checkScheduled = false;
+                    }
+                    if (closed == null) {
+                        cancelIfSilent();
+                        scheduleSilenceCheck();
+                    } else {
+                        end(error(closed));
+                    }
+                });
     }
 
     /** Cancels the stream of a node that has been silent too long while the user is waiting. */

@@ -34,18 +34,16 @@ final class TransactionLoop {
             Caller caller, Function<KvTransaction, ? extends CompletionStage<T>> body) {
         attempts++;
         return attempt(caller, body)
-                .handle(
-                        (committed, failure) -> {
-                            if (failure == null) {
-                                return CompletableFuture.completedFuture(committed);
-                            }
-                            Throwable cause = FutureFailure.of(failure);
-                            OptionalLong delay = delayAfter(cause);
-                            return delay.isEmpty()
-                                    ? CompletableFuture.<Committed<T>>failedFuture(last(cause))
-                                    : calls.pause(delay.getAsLong())
-                                            .thenCompose(over -> run(caller, body));
-                        })
+                .handle((committed, failure) -> {
+                    if (failure == null) {
+                        return CompletableFuture.completedFuture(committed);
+                    }
+                    Throwable cause = FutureFailure.of(failure);
+                    OptionalLong delay = delayAfter(cause);
+                    return delay.isEmpty()
+                            ? CompletableFuture.<Committed<T>>failedFuture(last(cause))
+                            : calls.pause(delay.getAsLong()).thenCompose(over -> run(caller, body));
+                })
                 .thenCompose(next -> next);
     }
 
@@ -55,10 +53,9 @@ final class TransactionLoop {
         try {
             return body.apply(transaction)
                     .toCompletableFuture()
-                    .thenCompose(
-                            result ->
-                                    caller.step(transaction::commit)
-                                            .thenApply(at -> transaction.done(result, at)));
+                    .thenCompose(result ->
+                            caller.step(transaction::commit)
+                                    .thenApply(at -> transaction.done(result, at)));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

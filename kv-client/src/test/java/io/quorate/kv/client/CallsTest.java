@@ -268,12 +268,11 @@ class CallsTest {
                 AdminCalls calls = adminCalls(node.address(), Duration.ofSeconds(1))) {
             node.refusalDelayMillis = 900;
             node.refusal = ledBy(leader.address());
-            assertThatThrownBy(
-                            () ->
-                                    calls.write(
-                                            KvMethod.READ_VERSION,
-                                            ReadVersionRequest.getDefaultInstance(),
-                                            calls.deadline()))
+            assertThatThrownBy(() ->
+                            calls.write(
+                                    KvMethod.READ_VERSION,
+                                    ReadVersionRequest.getDefaultInstance(),
+                                    calls.deadline()))
                     .isInstanceOf(KvClientException.class)
                     .hasMessageContaining("ask another");
             assertThat(leader.versions).hasValue(0);
@@ -355,17 +354,15 @@ class CallsTest {
             node.refusal = ledByNobody();
             CompletableFuture<Long> next =
                     version(calls)
-                            .handle(
-                                    (reply, failure) -> {
-                                        CompletableFuture<ReadVersionReply> other =
-                                                calls.read(
-                                                        KvMethod.READ_VERSION,
-                                                        ReadVersionRequest.getDefaultInstance(),
-                                                        System.nanoTime()
-                                                                + TimeUnit.SECONDS.toNanos(40));
-                                        node.refusal = null;
-                                        return other.join().getVersion();
-                                    });
+                            .handle((reply, failure) -> {
+                                CompletableFuture<ReadVersionReply> other =
+                                        calls.read(
+                                                KvMethod.READ_VERSION,
+                                                ReadVersionRequest.getDefaultInstance(),
+                                                System.nanoTime() + TimeUnit.SECONDS.toNanos(40));
+                                node.refusal = null;
+                                return other.join().getVersion();
+                            });
             assertThat(next.get(50, TimeUnit.SECONDS)).isEqualTo(7);
         }
     }

@@ -149,13 +149,12 @@ class KvWatchTest {
     private static void assertThatClosingEnds(KvWatch watch, Duration timeout) throws Exception {
         Thread waiting = Thread.currentThread();
         Thread closer =
-                new Thread(
-                        () -> {
-                            while (waiting.getState() != Thread.State.TIMED_WAITING) {
-                                Thread.onSpinWait();
-                            }
-                            watch.close();
-                        });
+                new Thread(() -> {
+                    while (waiting.getState() != Thread.State.TIMED_WAITING) {
+                        Thread.onSpinWait();
+                    }
+                    watch.close();
+                });
         closer.start();
         assertThatThrownBy(() -> watch.next(timeout))
                 .isInstanceOfSatisfying(

@@ -58,10 +58,9 @@ public final class EtcdFrontEndProvider implements KvFrontEndProvider {
     public KvFrontEnd serve(FrontEndContext context) {
         KvNode node =
                 context.node()
-                        .orElseThrow(
-                                () ->
-                                        new IllegalArgumentException(
-                                                "etcd's API needs a context with a node"));
+                        .orElseThrow(() ->
+                                new IllegalArgumentException(
+                                        "etcd's API needs a context with a node"));
         StoreSettings settings = StoreSettings.of(node.settings(this));
         StoreLoops loops = StoreLoops.onThreads();
         EtcdStore store = EtcdStore.start(node, context.budget().buffers(), settings, loops);

@@ -102,10 +102,9 @@ final class ServedNamespace extends StoreFrontEnd implements NamespaceFrontEnd, 
     public CompletableFuture<?> prepareRelayed(Message request) {
         return services.get()
                 .prepareRelayed(request)
-                .exceptionally(
-                        failure -> {
-                            throw asStopIfLeft(EtcdException.of(failure));
-                        });
+                .exceptionally(failure -> {
+                    throw asStopIfLeft(EtcdException.of(failure));
+                });
     }
 
     @Override

@@ -152,20 +152,19 @@ public final class CallContext implements ServerInterceptor {
         ServerCallStreamObserver<A> call = (ServerCallStreamObserver<A>) observer;
         call.setOnCloseHandler(unread::close);
         call.setOnCancelHandler(unread::close);
-        result.whenComplete(
-                (reply, failure) -> {
-                    if (failure != null) {
-                        call.onError(GrpcErrors.status(KvFailure.of(failure).detail()));
-                        return;
-                    }
-                    Optional<Overload> overload = unread.reserve(reply.getSerializedSize());
-                    if (overload.isPresent()) {
-                        call.onError(GrpcErrors.status(overload.get().insteadOf(reply)));
-                    } else {
-                        call.onNext(reply);
-                        call.onCompleted();
-                    }
-                });
+        result.whenComplete((reply, failure) -> {
+            if (failure != null) {
+                call.onError(GrpcErrors.status(KvFailure.of(failure).detail()));
+                return;
+            }
+            Optional<Overload> overload = unread.reserve(reply.getSerializedSize());
+            if (overload.isPresent()) {
+                call.onError(GrpcErrors.status(overload.get().insteadOf(reply)));
+            } else {
+                call.onNext(reply);
+                call.onCompleted();
+            }
+        });
     }
 
     /** Answers a server-streaming call with the stream that {@code open} starts. */

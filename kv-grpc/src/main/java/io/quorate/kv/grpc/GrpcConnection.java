@@ -138,13 +138,12 @@ final class GrpcConnection implements KvConnection {
         try {
             return security.tls()
                     .map(tls -> withTls(endpoint, tls, lookups))
-                    .orElseGet(
-                            () ->
-                                    Channels.builder(
-                                            endpoint,
-                                            InsecureChannelCredentials.create(),
-                                            lookups,
-                                            () -> {}))
+                    .orElseGet(() ->
+                            Channels.builder(
+                                    endpoint,
+                                    InsecureChannelCredentials.create(),
+                                    lookups,
+                                    () -> {}))
                     .eventLoopGroup(loop)
                     .channelType(EventLoops.channelType())
                     .maxInboundMessageSize(MESSAGE_BYTES_MAX)
@@ -210,16 +209,15 @@ final class GrpcConnection implements KvConnection {
         CompletableFuture<A> unary =
                 callUnary(call.method, call.request, call.deadlineNanos() - System.nanoTime());
         call.future().whenComplete((reply, failure) -> unary.cancel(false));
-        unary.whenComplete(
-                (reply, failure) -> {
-                    if (failure == null) {
-                        call.setReply(reply);
-                    } else {
-                        call.setFailure(KvFailure.of(failure));
-                    }
-                    callbacks.add(call);
-                    callbacks.wake();
-                });
+        unary.whenComplete((reply, failure) -> {
+            if (failure == null) {
+                call.setReply(reply);
+            } else {
+                call.setFailure(KvFailure.of(failure));
+            }
+            callbacks.add(call);
+            callbacks.wake();
+        });
     }
 
     private <Q extends Message, A extends Message> CompletableFuture<A> callUnary(
@@ -256,12 +254,11 @@ final class GrpcConnection implements KvConnection {
             observer.onError(notStarted(e));
         }
         if (!result.isDone() && !isConnected()) {
-            result.whenComplete(
-                    (reply, failure) -> {
-                        if (result.isCancelled()) {
-                            call.cancel("the caller has given up", null);
-                        }
-                    });
+            result.whenComplete((reply, failure) -> {
+                if (result.isCancelled()) {
+                    call.cancel("the caller has given up", null);
+                }
+            });
             cancelUnlessSent(call, () -> result.isDone() || tracer.isSent(), CONNECT_MILLIS_MAX);
         }
         return result;
@@ -274,10 +271,8 @@ final class GrpcConnection implements KvConnection {
         }
         if (millisLeft > 0) {
             CompletableFuture.delayedExecutor(CONNECT_STEP_MILLIS, TimeUnit.MILLISECONDS)
-                    .execute(
-                            () ->
-                                    cancelUnlessSent(
-                                            call, isSentOrDone, millisLeft - CONNECT_STEP_MILLIS));
+                    .execute(() ->
+                            cancelUnlessSent(call, isSentOrDone, millisLeft - CONNECT_STEP_MILLIS));
         } else {
             String what =
                     awaitsLookup.getAsBoolean()

@@ -195,9 +195,8 @@ public final class GrpcFrontEnd implements PortHost {
     private void setHealth(ServingStatus status) {
         health.setStatus("", status);
         server.getServices()
-                .forEach(
-                        service ->
-                                health.setStatus(service.getServiceDescriptor().getName(), status));
+                .forEach(service ->
+                        health.setStatus(service.getServiceDescriptor().getName(), status));
     }
 
     @Override

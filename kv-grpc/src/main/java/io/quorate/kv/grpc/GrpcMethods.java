@@ -28,10 +28,9 @@ final class GrpcMethods {
 
     private static final Set<String> PRIVILEGED =
             DESCRIPTORS.entrySet().stream()
-                    .filter(
-                            method ->
-                                    method.getKey().needs() == KvRole.ADMIN
-                                            || method.getKey().needs() == KvRole.NODE)
+                    .filter(method ->
+                            method.getKey().needs() == KvRole.ADMIN
+                                    || method.getKey().needs() == KvRole.NODE)
                     .map(method -> method.getValue().getFullMethodName())
                     .collect(Collectors.toUnmodifiableSet());
 

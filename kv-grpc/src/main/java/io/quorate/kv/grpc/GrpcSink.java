@@ -34,16 +34,14 @@ final class GrpcSink<A extends Message> implements KvSink<A> {
      */
     void attach(KvStream opened) {
         stream = opened;
-        call.setOnCancelHandler(
-                () -> {
-                    unread.close();
-                    opened.cancel();
-                });
-        call.setOnReadyHandler(
-                () -> {
-                    releaseIfRead();
-                    opened.wake();
-                });
+        call.setOnCancelHandler(() -> {
+            unread.close();
+            opened.cancel();
+        });
+        call.setOnReadyHandler(() -> {
+            releaseIfRead();
+            opened.wake();
+        });
         if (ended) {
             opened.cancel();
         }

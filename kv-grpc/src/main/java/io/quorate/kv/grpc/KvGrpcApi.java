@@ -93,17 +93,14 @@ final class KvGrpcApi implements GrpcApi {
 
     private <Q extends Message, A extends Message> ServerCallHandler<Q, A> unary(
             KvMethod<Q, A> method) {
-        return ServerCalls.asyncUnaryCall(
-                (request, observer) ->
-                        CallContext.reply(observer, service(method).call(method, request)));
+        return ServerCalls.asyncUnaryCall((request, observer) ->
+                CallContext.reply(observer, service(method).call(method, request)));
     }
 
     private <Q extends Message, A extends Message> ServerCallHandler<Q, A> streaming(
             KvMethod<Q, A> method) {
-        return ServerCalls.asyncServerStreamingCall(
-                (request, observer) ->
-                        CallContext.stream(
-                                observer, sink -> service(method).open(method, request, sink)));
+        return ServerCalls.asyncServerStreamingCall((request, observer) ->
+                CallContext.stream(observer, sink -> service(method).open(method, request, sink)));
     }
 
     private KvService service(KvMethod<?, ?> method) {

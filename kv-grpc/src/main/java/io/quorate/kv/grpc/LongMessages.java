@@ -89,12 +89,11 @@ public final class LongMessages {
 
     /** Drops the messages whose stand-ins gRPC has discarded, since the call has ended. */
     public void onCallEnded() {
-        replacer.waiting.forEach(
-                (id, payload) -> {
-                    if (payload.stream == stream && replacer.waiting.remove(id, payload)) {
-                        payload.onEnd.run();
-                    }
-                });
+        replacer.waiting.forEach((id, payload) -> {
+            if (payload.stream == stream && replacer.waiting.remove(id, payload)) {
+                payload.onEnd.run();
+            }
+        });
     }
 
     /** Sees the frames of a connection before gRPC's handler does, and replaces the stand-ins. */
@@ -209,11 +208,10 @@ public final class LongMessages {
             int size = Math.min(PIECE_BYTES, bytesLeft);
             CompletableFuture.supplyAsync(() -> read(size), reader)
                     .thenAcceptAsync(read -> resume(context, read), context.executor())
-                    .exceptionally(
-                            failure -> {
-                                error(context, failure);
-                                return null;
-                            });
+                    .exceptionally(failure -> {
+                        error(context, failure);
+                        return null;
+                    });
         }
 
         private byte[] read(int size) {

@@ -30,23 +30,21 @@ final class ProbedHealth extends HealthGrpc.HealthImplBase {
 
     private CompletionStage<HealthCheckResponse> ask() {
         return probe.get()
-                .handle(
-                        (isServing, failure) ->
-                                HealthCheckResponse.newBuilder()
-                                        .setStatus(
-                                                failure == null && isServing
-                                                        ? ServingStatus.SERVING
-                                                        : ServingStatus.NOT_SERVING)
-                                        .build());
+                .handle((isServing, failure) ->
+                        HealthCheckResponse.newBuilder()
+                                .setStatus(
+                                        failure == null && isServing
+                                                ? ServingStatus.SERVING
+                                                : ServingStatus.NOT_SERVING)
+                                .build());
     }
 
     @Override
     public void check(HealthCheckRequest request, StreamObserver<HealthCheckResponse> observer) {
-        ask().thenAccept(
-                        state -> {
-                            observer.onNext(state);
-                            observer.onCompleted();
-                        });
+        ask().thenAccept(state -> {
+            observer.onNext(state);
+            observer.onCompleted();
+        });
     }
 
     @Override
@@ -63,15 +61,11 @@ final class ProbedHealth extends HealthGrpc.HealthImplBase {
         if (call.isCancelled()) {
             return;
         }
-        ask().thenAccept(
-                        state -> {
-                            if (!state.equals(sent)) {
-                                call.onNext(state);
-                            }
-                            timers.schedule(
-                                    () -> poll(call, state),
-                                    WATCH_PERIOD_SECONDS,
-                                    TimeUnit.SECONDS);
-                        });
+        ask().thenAccept(state -> {
+            if (!state.equals(sent)) {
+                call.onNext(state);
+            }
+            timers.schedule(() -> poll(call, state), WATCH_PERIOD_SECONDS, TimeUnit.SECONDS);
+        });
     }
 }

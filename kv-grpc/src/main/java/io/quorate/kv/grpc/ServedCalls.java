@@ -122,19 +122,15 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
 
     /** Stops accepting calls, and closes the stream once the calls in flight are answered. */
     void end() {
-        loop.execute(
-                () -> {
-                    if (!draining && !closed) {
-                        draining = true;
-                        held = null;
-                        stream.sendMessage(
-                                AnswerBatch.newBuilder()
-                                        .setEndsAfter(lastId)
-                                        .build()
-                                        .toByteArray());
-                        drain();
-                    }
-                });
+        loop.execute(() -> {
+            if (!draining && !closed) {
+                draining = true;
+                held = null;
+                stream.sendMessage(
+                        AnswerBatch.newBuilder().setEndsAfter(lastId).build().toByteArray());
+                drain();
+            }
+        });
     }
 
     /**

@@ -98,12 +98,11 @@ public final class ServedConnection {
 
     /** As {@link #openShare(BooleanSupplier)}, of the memory of a namespace. */
     public BufferLimit.Share openShare(BufferLimit limit, BooleanSupplier waitsForClient) {
-        return limit.open(
-                () -> {
-                    if (waitsForClient.getAsBoolean()) {
-                        permit.disconnect();
-                    }
-                });
+        return limit.open(() -> {
+            if (waitsForClient.getAsBoolean()) {
+                permit.disconnect();
+            }
+        });
     }
 
     /**

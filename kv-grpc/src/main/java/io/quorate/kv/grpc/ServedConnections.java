@@ -55,11 +55,10 @@ final class ServedConnections extends ServerTransportFilter {
             Ends ends = new Ends(channel.localAddress(), channel.remoteAddress());
             permits.put(ends, permit.get());
             channel.closeFuture()
-                    .addListener(
-                            closed -> {
-                                permits.remove(ends, permit.get());
-                                permit.get().release();
-                            });
+                    .addListener(closed -> {
+                        permits.remove(ends, permit.get());
+                        permit.get().release();
+                    });
             context.fireChannelRead(channel);
         }
     }

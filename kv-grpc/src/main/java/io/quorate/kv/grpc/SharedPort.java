@@ -53,10 +53,8 @@ final class SharedPort implements InternalProtocolNegotiator.ProtocolNegotiator 
             FrontEndContext context, ServedConnections connections, Http1Service http1) {
         Optional<SslContext> tls =
                 context.tls()
-                        .map(
-                                files ->
-                                        ReloadingSslContext.forSharedPort(
-                                                files, context.certificates()));
+                        .map(files ->
+                                ReloadingSslContext.forSharedPort(files, context.certificates()));
         return InternalNettyServerCredentials.create(new SharedPort(tls, connections, http1));
     }
 
@@ -87,10 +85,8 @@ final class SharedPort implements InternalProtocolNegotiator.ProtocolNegotiator 
 
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
-            tls.ifPresent(
-                    files ->
-                            context.pipeline()
-                                    .addFirst(new SslHandler(files.newEngine(context.alloc()))));
+            tls.ifPresent(files ->
+                    context.pipeline().addFirst(new SslHandler(files.newEngine(context.alloc()))));
         }
 
         @Override

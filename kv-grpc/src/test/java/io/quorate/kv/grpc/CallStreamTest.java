@@ -163,11 +163,10 @@ class CallStreamTest {
     }
 
     private static void awaitStream(GrpcConnection connection) {
-        await(
-                () -> {
-                    ping(connection, 0).join();
-                    return connection.isStreaming();
-                });
+        await(() -> {
+            ping(connection, 0).join();
+            return connection.isStreaming();
+        });
     }
 
     private static void await(BooleanSupplier condition) {
@@ -321,16 +320,15 @@ class CallStreamTest {
                                 ServerServiceDefinition.builder(GrpcMethods.SERVICE)
                                         .addMethod(
                                                 GrpcMethods.of(KvMethod.WRITE),
-                                                ServerCalls.asyncUnaryCall(
-                                                        (request, reply) -> {
-                                                            reply.onNext(
-                                                                    WriteReply.newBuilder()
-                                                                            .setVersion(
-                                                                                    writes
-                                                                                            .incrementAndGet())
-                                                                            .build());
-                                                            reply.onCompleted();
-                                                        }))
+                                                ServerCalls.asyncUnaryCall((request, reply) -> {
+                                                    reply.onNext(
+                                                            WriteReply.newBuilder()
+                                                                    .setVersion(
+                                                                            writes
+                                                                                    .incrementAndGet())
+                                                                    .build());
+                                                    reply.onCompleted();
+                                                }))
                                         .build())
                         .build()
                         .start();
@@ -520,10 +518,8 @@ class CallStreamTest {
         assertThat(ends)
                 .filteredOn(CompletableFuture::isDone)
                 .singleElement()
-                .satisfies(
-                        end ->
-                                assertThat(end.join().getCode())
-                                        .isEqualTo(Status.Code.RESOURCE_EXHAUSTED));
+                .satisfies(end ->
+                        assertThat(end.join().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED));
     }
 
     private static Call call(int id, String method) {

@@ -213,10 +213,8 @@ class GrpcConnectionTest {
                         ServerServiceDefinition.builder(GrpcMethods.SERVICE)
                                 .addMethod(
                                         GrpcMethods.of(KvMethod.WRITE),
-                                        ServerCalls.asyncUnaryCall(
-                                                (request, reply) ->
-                                                        reply.onError(
-                                                                Status.INTERNAL.asException())))
+                                        ServerCalls.asyncUnaryCall((request, reply) ->
+                                                reply.onError(Status.INTERNAL.asException())))
                                 .build())
                 .build()
                 .start();
@@ -228,14 +226,13 @@ class GrpcConnectionTest {
         GrpcConnection connection =
                 new GrpcConnection("localhost:" + server.getPort(), KvSecurity.NONE);
         try {
-            assertThatThrownBy(
-                            () ->
-                                    connection
-                                            .call(
-                                                    KvMethod.WRITE,
-                                                    WriteRequest.getDefaultInstance(),
-                                                    TimeUnit.SECONDS.toNanos(30))
-                                            .get(30, TimeUnit.SECONDS))
+            assertThatThrownBy(() ->
+                            connection
+                                    .call(
+                                            KvMethod.WRITE,
+                                            WriteRequest.getDefaultInstance(),
+                                            TimeUnit.SECONDS.toNanos(30))
+                                    .get(30, TimeUnit.SECONDS))
                     .cause()
                     .isInstanceOfSatisfying(
                             KvFailure.class,

@@ -505,11 +505,10 @@ class GrpcFrontEndTest {
                                 Put.newBuilder()
                                         .setValue(ByteString.copyFrom(new byte[LARGE_BYTES])))
                         .build();
-        await(
-                () ->
-                        client.call(KvMethod.WRITE, large, LONG_NANOS)
-                                .handle((reply, failure) -> client.isStreaming())
-                                .join());
+        await(() ->
+                client.call(KvMethod.WRITE, large, LONG_NANOS)
+                        .handle((reply, failure) -> client.isStreaming())
+                        .join());
         int served = service.calls.get();
         BufferLimit.Share otherPort = buffers.open(() -> {});
         otherPort.add(4 << 20);

@@ -41,14 +41,11 @@ class NamespaceMethodsTest {
                                 ServerServiceDefinition.builder(GrpcMethods.SERVICE)
                                         .addMethod(
                                                 GrpcMethods.of(KvMethod.WRITE),
-                                                ServerCalls.asyncUnaryCall(
-                                                        (request, reply) -> {
-                                                            writes.incrementAndGet();
-                                                            reply.onNext(
-                                                                    WriteReply
-                                                                            .getDefaultInstance());
-                                                            reply.onCompleted();
-                                                        }))
+                                                ServerCalls.asyncUnaryCall((request, reply) -> {
+                                                    writes.incrementAndGet();
+                                                    reply.onNext(WriteReply.getDefaultInstance());
+                                                    reply.onCompleted();
+                                                }))
                                         .build())
                         .build()
                         .start();

@@ -101,10 +101,9 @@ class StalledNetworkTest {
                 String key = "k" + i;
                 puts[i] =
                         put(connection, key, 500)
-                                .handle(
-                                        (reply, failure) ->
-                                                KvFailure.of(failure).detail().getOutcomeUnknown()
-                                                        || neverDone.add(key));
+                                .handle((reply, failure) ->
+                                        KvFailure.of(failure).detail().getOutcomeUnknown()
+                                                || neverDone.add(key));
             }
             CompletableFuture.allOf(puts).join();
             proxy.heal();

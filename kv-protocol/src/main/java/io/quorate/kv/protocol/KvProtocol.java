@@ -36,11 +36,9 @@ public interface KvProtocol extends KvFrontEndProvider {
     default KvConnection connectionTo(String endpoint, KvSecurity security) {
         return security.tokenAt(endpoint)
                 .filter(KvToken::isFromFile)
-                .<KvConnection>map(
-                        first ->
-                                new TokenFileConnection(
-                                        first,
-                                        token -> tryToConnect(endpoint, security.showing(token))))
+                .<KvConnection>map(first ->
+                        new TokenFileConnection(
+                                first, token -> tryToConnect(endpoint, security.showing(token))))
                 .orElseGet(() -> tryToConnect(endpoint, security));
     }
 

@@ -75,13 +75,12 @@ public final class Reach implements AutoCloseable {
         connection.reconnect();
         connection
                 .call(KvMethod.PING, PingRequest.getDefaultInstance(), PROBE_TIMEOUT_NANOS)
-                .whenComplete(
-                        (reply, failure) -> {
-                            if (failure == null || KvFailure.of(failure).isAnswer()) {
-                                answered();
-                            }
-                            later.execute(this::probe);
-                        });
+                .whenComplete((reply, failure) -> {
+                    if (failure == null || KvFailure.of(failure).isAnswer()) {
+                        answered();
+                    }
+                    later.execute(this::probe);
+                });
     }
 
     /** Stops probing. The connection stays open. */

@@ -41,17 +41,16 @@ final class TokenFileConnection implements KvConnection {
         CompletableFuture<A> result = new CompletableFuture<>();
         used.connection()
                 .call(method, request, timeoutNanos)
-                .whenComplete(
-                        (reply, failure) -> {
-                            if (failure == null || !isRenewedAfter(used, KvFailure.of(failure))) {
-                                complete(result, reply, failure);
-                                return;
-                            }
-                            long left = Math.max(1, deadlineNanos - System.nanoTime());
-                            current.connection()
-                                    .call(method, request, left)
-                                    .whenComplete((next, again) -> complete(result, next, again));
-                        });
+                .whenComplete((reply, failure) -> {
+                    if (failure == null || !isRenewedAfter(used, KvFailure.of(failure))) {
+                        complete(result, reply, failure);
+                        return;
+                    }
+                    long left = Math.max(1, deadlineNanos - System.nanoTime());
+                    current.connection()
+                            .call(method, request, left)
+                            .whenComplete((next, again) -> complete(result, next, again));
+                });
         return result;
     }
 

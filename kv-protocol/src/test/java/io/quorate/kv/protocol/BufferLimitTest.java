@@ -45,11 +45,10 @@ class BufferLimitTest {
         BufferLimit.Share share = share("busy");
         IntStream.range(0, 100_000)
                 .parallel()
-                .forEach(
-                        i -> {
-                            share.add(i % 9_000);
-                            share.add(-(i % 9_000));
-                        });
+                .forEach(i -> {
+                    share.add(i % 9_000);
+                    share.add(-(i % 9_000));
+                });
         assertThat(limit.heldBytes()).isZero();
     }
 

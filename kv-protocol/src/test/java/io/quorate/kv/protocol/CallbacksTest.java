@@ -118,11 +118,10 @@ class CallbacksTest {
         CountDownLatch timerIsBusy = new CountDownLatch(1);
         CountDownLatch behind = new CountDownLatch(1);
         CompletableFuture.delayedExecutor(0, TimeUnit.SECONDS, Runnable::run)
-                .execute(
-                        () -> {
-                            timerIsBusy.countDown();
-                            awaitAll(behind);
-                        });
+                .execute(() -> {
+                    timerIsBusy.countDown();
+                    awaitAll(behind);
+                });
         try {
             timerIsBusy.await();
             run(() -> awaitAll(behind), behind::countDown);
@@ -174,13 +173,11 @@ class CallbacksTest {
         CountDownLatch done = new CountDownLatch(count);
         IntStream.range(0, count)
                 .parallel()
-                .forEach(
-                        number ->
-                                run(
-                                        () -> {
-                                            run.add(number);
-                                            done.countDown();
-                                        }));
+                .forEach(number ->
+                        run(() -> {
+                            run.add(number);
+                            done.countDown();
+                        }));
         assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
         assertThat(run).hasSize(count).doesNotHaveDuplicates();
     }

@@ -90,11 +90,10 @@ class PendingCallsTest {
     /** Returns once a callback waits for {@code end}, with another one behind it. */
     private void beginDelivery(CompletableFuture<Void> end) {
         CompletableFuture<Void> begun = new CompletableFuture<>();
-        callbacks.add(
-                () -> {
-                    begun.complete(null);
-                    end.join();
-                });
+        callbacks.add(() -> {
+            begun.complete(null);
+            end.join();
+        });
         callbacks.add(() -> {});
         callbacks.wake();
         begun.join();

@@ -46,21 +46,17 @@ abstract class ClientHandler extends ChannelInboundHandlerAdapter {
      */
     static void closeAfterReplies(Channel channel, boolean stillSends) {
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
-                .addListener(
-                        written -> {
-                            if (stillSends
-                                    && channel.isOpen()
-                                    && channel instanceof DuplexChannel socket) {
-                                socket.config().setAutoRead(true);
-                                SslHandler tls = socket.pipeline().get(SslHandler.class);
-                                (tls == null ? written : tls.closeOutbound())
-                                        .addListener(sent -> socket.shutdownOutput());
-                                socket.eventLoop()
-                                        .schedule(() -> socket.close(), 1, TimeUnit.SECONDS);
-                            } else {
-                                channel.close();
-                            }
-                        });
+                .addListener(written -> {
+                    if (stillSends && channel.isOpen() && channel instanceof DuplexChannel socket) {
+                        socket.config().setAutoRead(true);
+                        SslHandler tls = socket.pipeline().get(SslHandler.class);
+                        (tls == null ? written : tls.closeOutbound())
+                                .addListener(sent -> socket.shutdownOutput());
+                        socket.eventLoop().schedule(() -> socket.close(), 1, TimeUnit.SECONDS);
+                    } else {
+                        channel.close();
+                    }
+                });
     }
 
     @Override

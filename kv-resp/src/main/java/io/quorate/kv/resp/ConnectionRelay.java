@@ -128,11 +128,10 @@ final class ConnectionRelay extends ClientHandler {
     private void reply(ByteBuf bytes) {
         unsentWrites++;
         send(bytes, client)
-                .addListener(
-                        written -> {
-                            unsentWrites--;
-                            stalledSeconds = 0;
-                        });
+                .addListener(written -> {
+                    unsentWrites--;
+                    stalledSeconds = 0;
+                });
     }
 
     @Override

@@ -195,11 +195,8 @@ final class Connections {
     void drain() {
         Grace grace = new Grace();
         List<Client> clients = closeToNewClients();
-        clients.forEach(
-                client ->
-                        client.channel()
-                                .pipeline()
-                                .fireUserEventTriggered(new Connection.Drain(server)));
+        clients.forEach(client ->
+                client.channel().pipeline().fireUserEventTriggered(new Connection.Drain(server)));
         clients.forEach(client -> grace.await(client.stay().whenEnded()));
         awaitWaiters(grace);
     }

@@ -160,12 +160,11 @@ final class Namespaces implements Transfers {
             channel.pipeline().addLast(new RelayedClient(connections));
             threads.next()
                     .register(channel)
-                    .addListener(
-                            registered -> {
-                                if (registered.isSuccess() && !tunnels.add(channel)) {
-                                    channel.close();
-                                }
-                            });
+                    .addListener(registered -> {
+                        if (registered.isSuccess() && !tunnels.add(channel)) {
+                            channel.close();
+                        }
+                    });
         }
 
         @Override

@@ -45,9 +45,7 @@ public final class RespFrontEndProvider implements KvFrontEndProvider {
         return new RespFrontEnd(
                 context,
                 context.node()
-                        .orElseThrow(
-                                () ->
-                                        new IllegalArgumentException(
-                                                "RESP needs a context with a node")));
+                        .orElseThrow(() ->
+                                new IllegalArgumentException("RESP needs a context with a node")));
     }
 }

@@ -123,11 +123,10 @@ class AclCommandsTest extends WithUsers {
 
     @Test
     void aRuleWidensOnlyWhatItNames() {
-        node.edit(
-                users -> {
-                    users.put(UserEditor.newUser("writer").setRole("write").build());
-                    users.put(UserEditor.newUser("tenant").addGrants(OF_ETCD).build());
-                });
+        node.edit(users -> {
+            users.put(UserEditor.newUser("writer").setRole("write").build());
+            users.put(UserEditor.newUser("tenant").addGrants(OF_ETCD).build());
+        });
         setUser("writer", "-keys");
         setUser("tenant", "~* &*");
 
@@ -154,12 +153,11 @@ class AclCommandsTest extends WithUsers {
                 Grants.ofRange(Space.REDIS, Text.bytes("a"), Optional.of(Text.bytes("c")))
                         .setRead(true)
                         .build();
-        node.edit(
-                users -> {
-                    users.put(Policy.newBuilder().setName("p").addGrants(range).build());
-                    users.put(UserEditor.newUser("u").addPolicies("p").build());
-                    users.put(UserEditor.newUser("v").setRole("read").build());
-                });
+        node.edit(users -> {
+            users.put(Policy.newBuilder().setName("p").addGrants(range).build());
+            users.put(UserEditor.newUser("u").addPolicies("p").build());
+            users.put(UserEditor.newUser("v").setRole("read").build());
+        });
 
         assertThat(line("u")).contains("%R~[a..c)");
         assertThat(line("v")).contains("%R~* ");

@@ -390,11 +390,8 @@ class BlockingTest {
         Runnable release = delayReply(1);
         producer.ask("rpush k x");
         Stream.of(worker, second)
-                .forEach(
-                        peer ->
-                                peer.channel
-                                        .pipeline()
-                                        .fireUserEventTriggered(Connection.Event.DRAIN));
+                .forEach(peer ->
+                        peer.channel.pipeline().fireUserEventTriggered(Connection.Event.DRAIN));
         assertThat(second.replies() + worker.replies()).isEmpty();
         release.run();
         assertThat(worker.replies()).isEqualTo("*2 $1 k $1 x");

@@ -40,14 +40,13 @@ class EquivalentRunsTest {
                             false,
                             List.of(),
                             commands.stream()
-                                    .map(
-                                            command ->
-                                                    new Unit.Step(
-                                                            0,
-                                                            new Request(
-                                                                    command.stream()
-                                                                            .map(Text::bytes)
-                                                                            .toList())))
+                                    .map(command ->
+                                            new Unit.Step(
+                                                    0,
+                                                    new Request(
+                                                            command.stream()
+                                                                    .map(Text::bytes)
+                                                                    .toList())))
                                     .toList());
             KvOutcome outcome =
                     together.node.run(List.of(Bytes.wrap(unit.encode())), Optional.empty());

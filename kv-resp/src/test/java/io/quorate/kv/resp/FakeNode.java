@@ -181,12 +181,11 @@ public class FakeNode implements KvNode, KvService {
     private final class Recorder implements AttachmentListener, KeyListener {
         @Override
         public void onAttachment(long position, List<Bytes> pieces) {
-            pass(
-                    listener -> {
-                        if (listener instanceof AttachmentListener interested) {
-                            interested.onAttachment(position, pieces);
-                        }
-                    });
+            pass(listener -> {
+                if (listener instanceof AttachmentListener interested) {
+                    interested.onAttachment(position, pieces);
+                }
+            });
         }
 
         @Override
@@ -197,12 +196,11 @@ public class FakeNode implements KvNode, KvService {
 
         @Override
         public void onKeys(long position, String table, List<Bytes> keys) {
-            pass(
-                    listener -> {
-                        if (listener instanceof KeyListener wanting && wanting.wantsKeys()) {
-                            wanting.onKeys(position, table, keys);
-                        }
-                    });
+            pass(listener -> {
+                if (listener instanceof KeyListener wanting && wanting.wantsKeys()) {
+                    wanting.onKeys(position, table, keys);
+                }
+            });
         }
 
         private void pass(Consumer<ProgramListener> call) {
@@ -219,10 +217,8 @@ public class FakeNode implements KvNode, KvService {
         public void onEvents(long position, List<Bytes> emitted) {
             emitted.stream()
                     .map(Event::decode)
-                    .filter(
-                            event ->
-                                    !(event instanceof Event.Expired
-                                            || event instanceof Event.Enrolled))
+                    .filter(event ->
+                            !(event instanceof Event.Expired || event instanceof Event.Enrolled))
                     .forEach(events::add);
             pass(listener -> listener.onEvents(position, emitted));
         }
@@ -421,12 +417,11 @@ public class FakeNode implements KvNode, KvService {
                         bytes(request.getProgramCall().getArgumentsList()),
                         Optional.of(request.getSession())
                                 .filter(mark -> request.hasSession())
-                                .map(
-                                        mark ->
-                                                new SessionCall(
-                                                        mark.getSession(),
-                                                        mark.getSequence(),
-                                                        mark.getAcknowledged())));
+                                .map(mark ->
+                                        new SessionCall(
+                                                mark.getSession(),
+                                                mark.getSequence(),
+                                                mark.getAcknowledged())));
         if (outcome instanceof KvOutcome.Rejected rejected) {
             boolean isRecorded = rejected.error().code().startsWith(KvErrorCode.INVALID);
             throw new KvException(rejected.error(), isRecorded);

@@ -180,10 +180,9 @@ class HandoverTest {
     void aReplyBeyondThatOfACallReachesItsClient() {
         worker.ask("blmpop 0 1 k left count 10");
         IntStream.range(0, 10)
-                .forEach(
-                        i ->
-                                new ProgramClient(leader.node)
-                                        .ask("rpush", "other", "x".repeat(1_000_000)));
+                .forEach(i ->
+                        new ProgramClient(leader.node)
+                                .ask("rpush", "other", "x".repeat(1_000_000)));
 
         assertThat(producer.ask("rename other k")).isEqualTo("+OK");
         follower.passMillis(50);

@@ -24,11 +24,10 @@ class MetersTest extends WithUsers {
     private static final long SECOND = 1_000_000_000;
 
     private void delayNextCall() {
-        node.faults.add(
-                run -> {
-                    node.nanos += SECOND;
-                    return run.get();
-                });
+        node.faults.add(run -> {
+            node.nanos += SECOND;
+            return run.get();
+        });
     }
 
     @Test
@@ -50,10 +49,8 @@ class MetersTest extends WithUsers {
         assertThat(
                         node.meter
                                 .command("set")
-                                .times(
-                                        (kind, outcome) ->
-                                                kind == RequestKind.WRITE
-                                                        && outcome == RequestOutcome.OK)
+                                .times((kind, outcome) ->
+                                        kind == RequestKind.WRITE && outcome == RequestOutcome.OK)
                                 .count())
                 .isEqualTo(3);
         assertThat(admin.ask("info everything"))
@@ -96,12 +93,11 @@ class MetersTest extends WithUsers {
     @CsvSource({"flushall, 0", "eval redis.call([[flushall]])error() 0, 1"})
     void aRequestThatOutlastsItsConnectionIsMeteredAndAudited(String request, int failed) {
         Peer leaver = newUser("leaver", "~* +@all");
-        node.faults.add(
-                run -> {
-                    leaver.channel.close();
-                    node.nanos += SECOND;
-                    return run.get();
-                });
+        node.faults.add(run -> {
+            leaver.channel.close();
+            node.nanos += SECOND;
+            return run.get();
+        });
         leaver.ask(request);
 
         assertThat(node.meter.slowLog().entries())

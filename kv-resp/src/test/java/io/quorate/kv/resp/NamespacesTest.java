@@ -255,11 +255,10 @@ class NamespacesTest {
         cluster.nodes
                 .get("shop")
                 .faults
-                .add(
-                        run -> {
-                            arrived.complete(true);
-                            return released.thenCompose(go -> run.get());
-                        });
+                .add(run -> {
+                    arrived.complete(true);
+                    return released.thenCompose(go -> run.get());
+                });
         client.send("incr n");
         arrived.join();
         FakeTunnel relayEnd = cluster.tunnels.get(0).other();

@@ -118,19 +118,17 @@ class NodeWithUsers extends FakeNode
             return Rights.ofRole(name, KvRole.ADMIN);
         }
         return users.user(name)
-                .filter(
-                        user ->
-                                !user.getDisabled()
-                                        && (caller.token().isPresent() || user.getAnyPassword()))
-                .map(
-                        user ->
-                                Rights.of(
-                                        user,
-                                        user.getPoliciesList().stream()
-                                                .flatMap(policy -> users.policy(policy).stream())
-                                                .map(Policy::getGrantsList)
-                                                .flatMap(List::stream)
-                                                .toList()))
+                .filter(user ->
+                        !user.getDisabled()
+                                && (caller.token().isPresent() || user.getAnyPassword()))
+                .map(user ->
+                        Rights.of(
+                                user,
+                                user.getPoliciesList().stream()
+                                        .flatMap(policy -> users.policy(policy).stream())
+                                        .map(Policy::getGrantsList)
+                                        .flatMap(List::stream)
+                                        .toList()))
                 .orElseGet(() -> Rights.ofUnknown("unknown"));
     }
 
@@ -170,15 +168,13 @@ class NodeWithUsers extends FakeNode
                 new UserEditor(table)
                         .user(name)
                         .filter(user -> !user.getDisabled())
-                        .filter(
-                                user ->
-                                        password.toUtf8().equals(tokenOf(name))
-                                                || user.getSecrets()
-                                                        .getPasswordsList()
-                                                        .contains(
-                                                                Passwords.stored(
-                                                                        user.getSecrets(),
-                                                                        password)))
+                        .filter(user ->
+                                password.toUtf8().equals(tokenOf(name))
+                                        || user.getSecrets()
+                                                .getPasswordsList()
+                                                .contains(
+                                                        Passwords.stored(
+                                                                user.getSecrets(), password)))
                         .isPresent();
         return isRight
                 ? CompletableFuture.completedFuture(KvToken.shown(tokenOf(name)))

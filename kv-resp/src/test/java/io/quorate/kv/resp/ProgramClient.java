@@ -31,11 +31,10 @@ public final class ProgramClient {
     public Bytes call(Stream<?> parts) {
         Request request =
                 new Request(
-                        parts.map(
-                                        part ->
-                                                part instanceof Bytes bytes
-                                                        ? bytes
-                                                        : Text.bytes(part.toString()))
+                        parts.map(part ->
+                                        part instanceof Bytes bytes
+                                                ? bytes
+                                                : Text.bytes(part.toString()))
                                 .toList());
         Unit unit = new Unit(false, List.of(), List.of(new Unit.Step(database, request)));
         UnitResult result = run(unit);

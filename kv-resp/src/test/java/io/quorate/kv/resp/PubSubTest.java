@@ -210,11 +210,10 @@ class PubSubTest {
         String many =
                 IntStream.range(0, 5_000).mapToObj(i -> " #" + i).collect(Collectors.joining());
         IntStream.range(0, 4)
-                .forEach(
-                        i -> {
-                            subscriber.ask("subscribe" + many.replace("#", i + "-"));
-                            frontEnd.passMillis(50);
-                        });
+                .forEach(i -> {
+                    subscriber.ask("subscribe" + many.replace("#", i + "-"));
+                    frontEnd.passMillis(50);
+                });
         subscriber.replies();
         assertThat(subscriber.ask("subscribe more")).startsWith("-OOM");
         subscriber.send("unsubscribe");

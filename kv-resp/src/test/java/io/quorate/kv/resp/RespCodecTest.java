@@ -69,14 +69,9 @@ class RespCodecTest {
         List<Object> expected = new ArrayList<>();
         for (List<byte[]> parts : requests) {
             input.append("*" + parts.size() + "\r\n");
-            parts.forEach(
-                    part ->
-                            input.append(
-                                    "$"
-                                            + part.length
-                                            + "\r\n"
-                                            + new String(part, ISO_8859_1)
-                                            + "\r\n"));
+            parts.forEach(part ->
+                    input.append(
+                            "$" + part.length + "\r\n" + new String(part, ISO_8859_1) + "\r\n"));
             expected.add(
                     request(parts).bytes() + LargeUnit.PART_BYTES * parts.size() <= requestBytesMax
                             ? request(parts)
@@ -101,10 +96,8 @@ class RespCodecTest {
     @Property(seed = "1")
     void inlineRequestCarriesAnyBytesInQuotes(@ForAll @Size(max = 4) List<byte[]> parts) {
         StringBuilder line = new StringBuilder();
-        parts.forEach(
-                part ->
-                        line.append(
-                                '"' + HexFormat.of().withPrefix("\\x").formatHex(part) + "\" "));
+        parts.forEach(part ->
+                line.append('"' + HexFormat.of().withPrefix("\\x").formatHex(part) + "\" "));
         assertThat(InlineRequest.parse(line.toString())).isEqualTo(request(parts));
     }
 

@@ -167,35 +167,24 @@ class SubscriberCountsTest {
                                 .mapToObj(i -> "!!00AAaz*?[\\".substring(i, i + 1))
                                 .collect(Collectors.joining());
         Set<String> patterns = Stream.generate(text).limit(3_000).collect(Collectors.toSet());
-        patterns.forEach(
-                pattern ->
-                        subscriber.sendPart(
-                                Text.of(
-                                        new Reply(false)
-                                                .strings(List.of("psubscribe", pattern))
-                                                .bytes())));
+        patterns.forEach(pattern ->
+                subscriber.sendPart(
+                        Text.of(new Reply(false).strings(List.of("psubscribe", pattern)).bytes())));
         subscriber.replies();
 
         ProgramClient program = new ProgramClient(leader.node);
         Stream.generate(text)
                 .limit(200)
-                .forEach(
-                        channel ->
-                                assertThat(program.ask("publish", channel, "x"))
-                                        .as(channel)
-                                        .isEqualTo(
-                                                ":"
-                                                        + patterns.stream()
-                                                                .filter(
-                                                                        pattern ->
-                                                                                ChannelPattern
-                                                                                        .matches(
-                                                                                                Text
-                                                                                                        .bytes(
-                                                                                                                pattern),
-                                                                                                Text
-                                                                                                        .bytes(
-                                                                                                                channel)))
-                                                                .count()));
+                .forEach(channel ->
+                        assertThat(program.ask("publish", channel, "x"))
+                                .as(channel)
+                                .isEqualTo(
+                                        ":"
+                                                + patterns.stream()
+                                                        .filter(pattern ->
+                                                                ChannelPattern.matches(
+                                                                        Text.bytes(pattern),
+                                                                        Text.bytes(channel)))
+                                                        .count()));
     }
 }

@@ -58,10 +58,9 @@ class TopologyTest {
                                 "cluster slots",
                                 "cluster shards",
                                 "cluster nodes"))
-                .allSatisfy(
-                        command ->
-                                assertThat(client.ask(command))
-                                        .startsWith("-CLUSTERDOWN this node " + state.phrase()));
+                .allSatisfy(command ->
+                        assertThat(client.ask(command))
+                                .startsWith("-CLUSTERDOWN this node " + state.phrase()));
         assertThat(client.ask("cluster info")).contains("cluster_state:fail");
         assertThat(client.ask("role")).startsWith("*5 $5 slave");
         assertThat(client.ask("info"))

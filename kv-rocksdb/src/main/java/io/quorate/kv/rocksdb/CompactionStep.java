@@ -18,10 +18,8 @@ record CompactionStep(List<String> files, int outputLevel) {
     static Optional<CompactionStep> next(List<LevelMetaData> levels, long freeBytes) {
         List<LevelMetaData> used =
                 levels.stream()
-                        .filter(
-                                level ->
-                                        !level.files().isEmpty()
-                                                || level.level() == levels.size() - 1)
+                        .filter(level ->
+                                !level.files().isEmpty() || level.level() == levels.size() - 1)
                         .toList();
         for (int i = 0; i + 1 < used.size(); i++) {
             LevelMetaData below = used.get(i + 1);

@@ -144,11 +144,10 @@ final class OpenDatabases {
         // replaced database on the disk.
         replaced.database().abortHeldViews();
         replaced.database()
-                .retire(
-                        () -> {
-                            retired.remove(replaced.database());
-                            directory.deleteReplaced(replaced.number());
-                        });
+                .retire(() -> {
+                    retired.remove(replaced.database());
+                    directory.deleteReplaced(replaced.number());
+                });
     }
 
     /** Closes all databases without a flush, and unlocks the directory. */

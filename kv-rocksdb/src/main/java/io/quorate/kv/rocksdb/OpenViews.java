@@ -64,12 +64,11 @@ final class OpenViews<V> {
 
     private synchronized List<V> list(boolean onlyHeld) {
         List<V> listed = new ArrayList<>();
-        views.forEach(
-                (view, isHeld) -> {
-                    if (isHeld || !onlyHeld) {
-                        listed.add(view);
-                    }
-                });
+        views.forEach((view, isHeld) -> {
+            if (isHeld || !onlyHeld) {
+                listed.add(view);
+            }
+        });
         return listed;
     }
 

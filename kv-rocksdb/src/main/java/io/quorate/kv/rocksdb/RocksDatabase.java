@@ -287,11 +287,10 @@ final class RocksDatabase {
     void defer(PendingWrite change) throws IOException {
         WriteBacklog waiting = Objects.requireNonNullElseGet(backlog, () -> new WriteBacklog(db));
         backlog = waiting;
-        buffers.drain(
-                (batch, batchPosition) -> {
-                    waiting.add(batch);
-                    return true;
-                });
+        buffers.drain((batch, batchPosition) -> {
+            waiting.add(batch);
+            return true;
+        });
         cache.beginWrite(change.rows(), change.position());
         waiting.add(change.batch());
         applied(change);

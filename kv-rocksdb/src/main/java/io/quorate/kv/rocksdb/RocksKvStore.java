@@ -84,11 +84,10 @@ final class RocksKvStore implements KvStore {
 
     @Override
     public List<KvOutcome> apply(List<PositionedOperation> operations) {
-        return locks.writeWhenSpaceIsFree(
-                () -> {
-                    PositionedOperation.requireOrder(position, operations);
-                    return operations.isEmpty() ? List.of() : store(operations);
-                });
+        return locks.writeWhenSpaceIsFree(() -> {
+            PositionedOperation.requireOrder(position, operations);
+            return operations.isEmpty() ? List.of() : store(operations);
+        });
     }
 
     private List<KvOutcome> store(List<PositionedOperation> operations) throws IOException {
@@ -111,11 +110,10 @@ final class RocksKvStore implements KvStore {
         return new PendingWrite(
                 current,
                 count ->
-                        locks.withFixedFamilies(
-                                () -> {
-                                    current.reserveFamilies(count);
-                                    return current;
-                                }));
+                        locks.withFixedFamilies(() -> {
+                            current.reserveFamilies(count);
+                            return current;
+                        }));
     }
 
     /**
@@ -123,11 +121,10 @@ final class RocksKvStore implements KvStore {
      */
     private void write(PendingWrite change) throws IOException {
         if (change.changesFamilies()) {
-            locks.withoutQueries(
-                    () -> {
-                        writes.write(change);
-                        return change;
-                    });
+            locks.withoutQueries(() -> {
+                writes.write(change);
+                return change;
+            });
         } else {
             writes.write(change);
         }
@@ -168,11 +165,10 @@ final class RocksKvStore implements KvStore {
                         && Shortage.of(cause).orElse(Shortage.SPACE) == Shortage.SPACE;
         long unwritten = database().unwrittenBytes() + current.backlogBytes();
         long free = database().freeBytes();
-        return Optional.of(
-                () ->
-                        new WritePause(
-                                String.valueOf(cause.getMessage()),
-                                reopening.isDue(mayResume, unwritten, free)));
+        return Optional.of(() ->
+                new WritePause(
+                        String.valueOf(cause.getMessage()),
+                        reopening.isDue(mayResume, unwritten, free)));
     }
 
     @Override
@@ -186,11 +182,10 @@ final class RocksKvStore implements KvStore {
 
     @Override
     public void skipTo(long newPosition) {
-        locks.write(
-                () -> {
-                    position = Math.max(position, newPosition);
-                    return position;
-                });
+        locks.write(() -> {
+            position = Math.max(position, newPosition);
+            return position;
+        });
     }
 
     private void storeSkippedPosition() throws IOException {
@@ -214,15 +209,14 @@ final class RocksKvStore implements KvStore {
 
     @Override
     public <T> T read(Function<KvView, T> query) {
-        return locks.read(
-                () -> {
-                    // Read the position before opening the view, so that the view contains all
-                    // writes up to that position.
-                    long included = position;
-                    try (QueryView view = new QueryView(databases.current(), included)) {
-                        return query.apply(view);
-                    }
-                });
+        return locks.read(() -> {
+            // Read the position before opening the view, so that the view contains all
+            // writes up to that position.
+            long included = position;
+            try (QueryView view = new QueryView(databases.current(), included)) {
+                return query.apply(view);
+            }
+        });
     }
 
     @Override
@@ -285,11 +279,10 @@ final class RocksKvStore implements KvStore {
 
     private PinnedView openView(boolean abortable) {
         try {
-            return locks.withoutOtherWrites(
-                    () -> {
-                        locks.requireOpen();
-                        return databases.current().view(position, abortable);
-                    });
+            return locks.withoutOtherWrites(() -> {
+                locks.requireOpen();
+                return databases.current().view(position, abortable);
+            });
         } catch (IOException e) {
             throw DamagedDatabaseException.unchecked(e);
         }
@@ -326,31 +319,28 @@ final class RocksKvStore implements KvStore {
      * @param flushed a database that is known to be flushed that far, or null
      */
     void makeDurable(long snapshotPosition, @Nullable RocksDatabase flushed) throws IOException {
-        locks.withFixedFamilies(
-                () -> {
-                    locks.requireOpen();
-                    RocksDatabase current = databases.current();
-                    if (flushed == current) {
-                        current.flushed(snapshotPosition);
-                    }
-                    current.flushThrough(snapshotPosition);
-                    return current;
-                });
+        locks.withFixedFamilies(() -> {
+            locks.requireOpen();
+            RocksDatabase current = databases.current();
+            if (flushed == current) {
+                current.flushed(snapshotPosition);
+            }
+            current.flushThrough(snapshotPosition);
+            return current;
+        });
     }
 
     @Override
     public void restore(long newPosition, InputStream in) throws IOException {
-        locks.withoutOtherWrites(
-                () -> {
-                    locks.requireWritable();
-                    OpenDatabases.Numbered restored = load(newPosition, in);
-                    return locks.exclusively(
-                            () -> {
-                                position = newPosition;
-                                databases.switchTo(restored);
-                                return position;
-                            });
-                });
+        locks.withoutOtherWrites(() -> {
+            locks.requireWritable();
+            OpenDatabases.Numbered restored = load(newPosition, in);
+            return locks.exclusively(() -> {
+                position = newPosition;
+                databases.switchTo(restored);
+                return position;
+            });
+        });
     }
 
     private OpenDatabases.Numbered load(long newPosition, InputStream in) throws IOException {
@@ -373,11 +363,10 @@ final class RocksKvStore implements KvStore {
 
     @Override
     public long scrub() {
-        locks.read(
-                () -> {
-                    ManifestCheck.requirePresent(database().directory());
-                    return scrub;
-                });
+        locks.read(() -> {
+            ManifestCheck.requirePresent(database().directory());
+            return scrub;
+        });
         return scrub.checkNext();
     }
 

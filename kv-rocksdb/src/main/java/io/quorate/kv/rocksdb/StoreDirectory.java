@@ -98,13 +98,12 @@ final class StoreDirectory implements AutoCloseable {
     private NavigableSet<Long> numbers(Pattern pattern) throws IOException {
         NavigableSet<Long> numbers = new TreeSet<>();
         try (Stream<Path> files = Files.list(directory)) {
-            files.forEach(
-                    file -> {
-                        Matcher name = pattern.matcher(file.getFileName().toString());
-                        if (name.matches()) {
-                            numbers.add(Long.parseLong(name.group(1)));
-                        }
-                    });
+            files.forEach(file -> {
+                Matcher name = pattern.matcher(file.getFileName().toString());
+                if (name.matches()) {
+                    numbers.add(Long.parseLong(name.group(1)));
+                }
+            });
         }
         return numbers;
     }

@@ -160,14 +160,13 @@ final class StoreLocks {
         unchecked(
                 writing,
                 () ->
-                        exclusively(
-                                () -> {
-                                    if (!closed) {
-                                        closed = true;
-                                        resources.close();
-                                    }
-                                    return closed;
-                                }));
+                        exclusively(() -> {
+                            if (!closed) {
+                                closed = true;
+                                resources.close();
+                            }
+                            return closed;
+                        }));
     }
 
     /** Makes all later writes fail. The caller must hold the lock for writes. */

@@ -127,33 +127,31 @@ final class StoreUpkeep {
 
     /** See {@link io.quorate.kv.KvStore#reclaimSpace}. */
     boolean reclaimSpace() throws IOException {
-        return locks.withFixedFamilies(
-                () -> {
-                    locks.requireOpen();
-                    RocksDatabase current = databases.current();
-                    if (!current.isWritable() || !current.rocks().hasSpaceForFamilies()) {
-                        return false;
-                    }
-                    current.compactions().rescale(current.handles());
-                    boolean isDrained = current.tryDrainBuffers();
-                    if (current.hasUnflushedWrites() || !current.removableFamilies().isEmpty()) {
-                        current.flush();
-                    }
-                    return current.compactions().advance(current.handles()) && isDrained;
-                });
+        return locks.withFixedFamilies(() -> {
+            locks.requireOpen();
+            RocksDatabase current = databases.current();
+            if (!current.isWritable() || !current.rocks().hasSpaceForFamilies()) {
+                return false;
+            }
+            current.compactions().rescale(current.handles());
+            boolean isDrained = current.tryDrainBuffers();
+            if (current.hasUnflushedWrites() || !current.removableFamilies().isEmpty()) {
+                current.flush();
+            }
+            return current.compactions().advance(current.handles()) && isDrained;
+        });
     }
 
     /** Runs a round on the calling thread. */
     void run() {
         try {
-            locks.withFixedFamilies(
-                    () -> {
-                        RocksDatabase current = databases.current();
-                        if (!current.rocks().isClosing() && current.isWritable()) {
-                            tidy(current);
-                        }
-                        return current;
-                    });
+            locks.withFixedFamilies(() -> {
+                RocksDatabase current = databases.current();
+                if (!current.rocks().isClosing() && current.isWritable()) {
+                    tidy(current);
+                }
+                return current;
+            });
         } catch (StoreFullException e) {
             LOG.debug("the upkeep of {} waits for space", databases.directory(), e);
         } catch (IOException e) {

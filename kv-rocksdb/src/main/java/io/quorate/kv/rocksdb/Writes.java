@@ -52,11 +52,10 @@ final class Writes {
             if (current.backlogBytes() >= backlogBytesMax) {
                 throw e;
             }
-            locks.withoutQueries(
-                    () -> {
-                        current.defer(change);
-                        return current;
-                    });
+            locks.withoutQueries(() -> {
+                current.defer(change);
+                return current;
+            });
         }
     }
 
@@ -80,11 +79,10 @@ final class Writes {
             paused(e);
             return;
         }
-        locks.withoutQueries(
-                () -> {
-                    current.removeBacklog();
-                    return current;
-                });
+        locks.withoutQueries(() -> {
+            current.removeBacklog();
+            return current;
+        });
         checkedErrors = errors;
         if (pause != null) {
             pause = null;

@@ -74,11 +74,10 @@ final class DamagedFilesTest {
             all.put("cut at " + at, rewrite(bytes -> Arrays.copyOf(bytes, at)));
             all.put(
                     "flipped at " + at,
-                    rewrite(
-                            bytes -> {
-                                bytes[at] ^= 0x10;
-                                return bytes;
-                            }));
+                    rewrite(bytes -> {
+                        bytes[at] ^= 0x10;
+                        return bytes;
+                    }));
         }
         return all;
     }
@@ -102,9 +101,8 @@ final class DamagedFilesTest {
                 Stores.copyTree(original, copy);
                 damage.getValue().apply(copy.resolve("db-1").resolve(name));
                 problem(copy, logged)
-                        .ifPresent(
-                                problem ->
-                                        wrong.add(name + " " + damage.getKey() + ": " + problem));
+                        .ifPresent(problem ->
+                                wrong.add(name + " " + damage.getKey() + ": " + problem));
             }
         }
         assertThat(kinds).contains("CURRENT", "MANIFEST-", "OPTIONS-", "IDENTITY", ".sst", ".log");

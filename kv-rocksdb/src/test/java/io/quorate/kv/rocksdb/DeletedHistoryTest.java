@@ -81,10 +81,9 @@ class DeletedHistoryTest {
         long version = versions.appliedPosition() - 5;
 
         long passed =
-                passedOver(
-                        () ->
-                                assertThat(versions.get("default", Bytes.utf8("a10000"), version))
-                                        .contains(Bytes.utf8("value")));
+                passedOver(() ->
+                        assertThat(versions.get("default", Bytes.utf8("a10000"), version))
+                                .contains(Bytes.utf8("value")));
 
         assertThat(passed).isLessThan(10);
     }
@@ -96,11 +95,10 @@ class DeletedHistoryTest {
                 new RangeQuery("default", Bytes.EMPTY, Optional.empty(), 10, false, false);
 
         long passed =
-                passedOver(
-                        () -> {
-                            RangeResult result = versions.range(query, version);
-                            assertThat(result.entries()).hasSize(10);
-                        });
+                passedOver(() -> {
+                    RangeResult result = versions.range(query, version);
+                    assertThat(result.entries()).hasSize(10);
+                });
 
         assertThat(passed).isLessThan(10);
     }

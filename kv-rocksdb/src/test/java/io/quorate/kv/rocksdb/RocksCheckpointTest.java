@@ -83,15 +83,14 @@ class RocksCheckpointTest {
                     operation ->
                             both.forEach(
                                     versions -> apply(versions, new KvCommand.Write(operation)));
-            both.forEach(
-                    versions ->
-                            apply(
-                                    versions,
-                                    new KvCommand.Run(
-                                            VersionedStore.UPGRADE,
-                                            List.of(),
-                                            KvLimits.DEFAULT,
-                                            List.of())));
+            both.forEach(versions ->
+                    apply(
+                            versions,
+                            new KvCommand.Run(
+                                    VersionedStore.UPGRADE,
+                                    List.of(),
+                                    KvLimits.DEFAULT,
+                                    List.of())));
             for (int round = 0; round < 3; round++) {
                 write.accept(Stores.create("other"));
                 for (int i = 0; i < 12; i++) {

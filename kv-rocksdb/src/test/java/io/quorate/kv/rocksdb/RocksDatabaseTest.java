@@ -36,15 +36,14 @@ final class RocksDatabaseTest {
 
         CompletableFuture<Void> flushed = new CompletableFuture<>();
         Thread flush =
-                new Thread(
-                        () -> {
-                            try {
-                                database.flushThrough(database.position());
-                                flushed.complete(null);
-                            } catch (IOException | RuntimeException e) {
-                                flushed.completeExceptionally(e);
-                            }
-                        });
+                new Thread(() -> {
+                    try {
+                        database.flushThrough(database.position());
+                        flushed.complete(null);
+                    } catch (IOException | RuntimeException e) {
+                        flushed.completeExceptionally(e);
+                    }
+                });
         // Who looks whether a view reads a family waits for this lock.
         synchronized (database.views()) {
             flush.start();

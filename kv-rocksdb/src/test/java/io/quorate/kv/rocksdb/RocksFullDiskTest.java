@@ -117,17 +117,16 @@ final class RocksFullDiskTest {
     }
 
     private static List<Object> around(KvStore store, Bytes key) {
-        return store.read(
-                view -> {
-                    List<Object> seen = new ArrayList<>(List.of(view.get("b", key)));
-                    KvCursor cursor = view.cursor("b");
-                    if (cursor.seekBelow(Optional.of(key))) {
-                        for (; cursor.isValid() && seen.size() < 5; cursor.next()) {
-                            seen.add(new KvEntry(cursor.key(), cursor.value()));
-                        }
-                    }
-                    return seen;
-                });
+        return store.read(view -> {
+            List<Object> seen = new ArrayList<>(List.of(view.get("b", key)));
+            KvCursor cursor = view.cursor("b");
+            if (cursor.seekBelow(Optional.of(key))) {
+                for (; cursor.isValid() && seen.size() < 5; cursor.next()) {
+                    seen.add(new KvEntry(cursor.key(), cursor.value()));
+                }
+            }
+            return seen;
+        });
     }
 
     private static void assertTakesNoSnapshot(KvStore store) {

@@ -100,13 +100,9 @@ final class RocksLifecycleTest {
             List<Future<Integer>> reads = new ArrayList<>();
             reads.add(readers.submit(() -> untilClosed(() -> store.get("b", Bytes.utf8("k1")))));
             reads.add(
-                    readers.submit(
-                            () ->
-                                    untilClosed(
-                                            () ->
-                                                    store.range(
-                                                            RangeQuery.prefix(
-                                                                    "b", Bytes.utf8("k"), 99)))));
+                    readers.submit(() ->
+                            untilClosed(() ->
+                                    store.range(RangeQuery.prefix("b", Bytes.utf8("k"), 99)))));
             reads.add(readers.submit(() -> untilClosed(store::digest)));
             reads.add(readers.submit(() -> untilClosed(store::columnFamilies)));
             for (int i = 0; i < 20 * round; i++) {

@@ -179,16 +179,15 @@ class RowCacheTest {
             assertThat(Stores.get(store, MAIN, "cached")).contains("old");
 
             List<Optional<Bytes>> seen =
-                    store.read(
-                            view -> {
-                                Stores.apply(
-                                        store,
-                                        Stores.put(MAIN, "cached", "new"),
-                                        Stores.put(MAIN, "not", "new"));
-                                return List.of(
-                                        view.get(MAIN, Bytes.utf8("cached")),
-                                        view.get(MAIN, Bytes.utf8("not")));
-                            });
+                    store.read(view -> {
+                        Stores.apply(
+                                store,
+                                Stores.put(MAIN, "cached", "new"),
+                                Stores.put(MAIN, "not", "new"));
+                        return List.of(
+                                view.get(MAIN, Bytes.utf8("cached")),
+                                view.get(MAIN, Bytes.utf8("not")));
+                    });
 
             assertThat(seen).containsOnly(Optional.of(Bytes.utf8("old")));
             assertThat(Stores.get(store, MAIN, "cached")).contains("new");

@@ -101,11 +101,10 @@ final class Changes {
                         range,
                         reverse,
                         stored ->
-                                store.read(
-                                        view -> {
-                                            StateRecords.scan(view, range, reverse, stored);
-                                            return range;
-                                        }),
+                                store.read(view -> {
+                                    StateRecords.scan(view, range, reverse, stored);
+                                    return range;
+                                }),
                         (key, value) -> value.isEmpty() || visitor.entry(key, value.get()));
     }
 

@@ -84,12 +84,11 @@ final class ExactSize {
             for (Map.Entry<String, Count> family : counts.entrySet()) {
                 Bytes next = family.getValue().next;
                 if (next != null) {
-                    store.read(
-                            view ->
-                                    countFrom(
-                                            view,
-                                            new KeyRange(family.getKey(), next, Optional.empty()),
-                                            family.getValue()));
+                    store.read(view ->
+                            countFrom(
+                                    view,
+                                    new KeyRange(family.getKey(), next, Optional.empty()),
+                                    family.getValue()));
                     publish();
                     return false;
                 }

@@ -57,10 +57,9 @@ record FamilyReader(StateView state, String family, long incarnation, long versi
         return state.store()
                 .first(earlier)
                 .map(KvEntry::value)
-                .or(
-                        () ->
-                                Optional.ofNullable(packed)
-                                        .map(write -> Bytes.wrap(write.image().toByteArray())));
+                .or(() ->
+                        Optional.ofNullable(packed)
+                                .map(write -> Bytes.wrap(write.image().toByteArray())));
     }
 
     RangeResult range(RangeQuery query) {

@@ -36,13 +36,12 @@ public final class HeldPrograms implements PinnedPrograms, AutoCloseable {
 
     @Override
     public <T> T read(String program, Function<ProgramContext, T> reader) {
-        return state.read(
-                view ->
-                        programs.read(
-                                program,
-                                new StateView(view, StateRecords.packedMeta(view), window),
-                                limits,
-                                reader));
+        return state.read(view ->
+                programs.read(
+                        program,
+                        new StateView(view, StateRecords.packedMeta(view), window),
+                        limits,
+                        reader));
     }
 
     @Override

@@ -184,11 +184,9 @@ final class HistoryWriter {
     private static VersionRecord read(long version, Changes changes) {
         return VersionRecord.decode(
                 changes.get(Layout.FAMILY, Layout.history(version))
-                        .orElseThrow(
-                                () ->
-                                        new IllegalStateException(
-                                                "the store lacks the history of version "
-                                                        + version)));
+                        .orElseThrow(() ->
+                                new IllegalStateException(
+                                        "the store lacks the history of version " + version)));
     }
 
     private static void deleteEntries(long version, VersionRecord record, Changes changes) {

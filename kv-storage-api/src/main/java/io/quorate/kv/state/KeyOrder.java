@@ -33,9 +33,8 @@ final class KeyOrder {
             }
         }
         if (!added.isEmpty()) {
-            added.sort(
-                    (one, other) ->
-                            segment.compare(one, segment.incarnation(other), segment.key(other)));
+            added.sort((one, other) ->
+                    segment.compare(one, segment.incarnation(other), segment.key(other)));
             sorted = merged(added);
         }
         covered = size;

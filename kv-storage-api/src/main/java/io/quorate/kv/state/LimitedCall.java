@@ -98,13 +98,12 @@ public final class LimitedCall {
         return arguments.isEmpty()
                 ? Optional.empty()
                 : program(arguments.get(0))
-                        .map(
-                                program ->
-                                        new KvCommand.Run(
-                                                program,
-                                                arguments.subList(1, arguments.size()),
-                                                run.limits(),
-                                                run.members()));
+                        .map(program ->
+                                new KvCommand.Run(
+                                        program,
+                                        arguments.subList(1, arguments.size()),
+                                        run.limits(),
+                                        run.members()));
     }
 
     /** The most bytes that a well-formed limited call may change. */

@@ -84,19 +84,14 @@ final class ProgramEvents {
         for (Subscription each : subscriptions) {
             if (each.listener() instanceof KeyListener listener && listener.wantsKeys()) {
                 draft.families()
-                        .forEach(
-                                (family, written) -> {
-                                    if (StoredTable.isProgramTable(family, each.program())) {
-                                        List<Bytes> keys =
-                                                StoredTable.keysOfRows(written.values().keySet());
-                                        pending.add(
-                                                () ->
-                                                        listener.onKeys(
-                                                                version,
-                                                                StoredTable.nameOf(family),
-                                                                keys));
-                                    }
-                                });
+                        .forEach((family, written) -> {
+                            if (StoredTable.isProgramTable(family, each.program())) {
+                                List<Bytes> keys =
+                                        StoredTable.keysOfRows(written.values().keySet());
+                                pending.add(() ->
+                                        listener.onKeys(version, StoredTable.nameOf(family), keys));
+                            }
+                        });
             }
         }
     }

@@ -49,12 +49,10 @@ final class ProgramQueries {
             return queries.read(state -> DeadlineReader.answer(state, nodeMillis, call));
         }
         KvOutcome outcome =
-                queries.read(
-                        state ->
-                                outcome(
-                                        runs.ofQuery(
-                                                reader(call.program()), state, nodeMillis, limits),
-                                        call));
+                queries.read(state ->
+                        outcome(
+                                runs.ofQuery(reader(call.program()), state, nodeMillis, limits),
+                                call));
         if (outcome instanceof KvOutcome.Rejected rejected) {
             throw new KvException(rejected.error());
         }
@@ -93,12 +91,11 @@ final class ProgramQueries {
         return next.or(() -> readers.stream().filter(id -> id.version() == lastVersion).findFirst())
                 .or(() -> readers.stream().findFirst())
                 .map(available.all()::get)
-                .orElseThrow(
-                        () ->
-                                new ProgramMissingException(
-                                        "this node lacks "
-                                                + (last == null
-                                                        ? "program '" + name + "'"
-                                                        : last.program())));
+                .orElseThrow(() ->
+                        new ProgramMissingException(
+                                "this node lacks "
+                                        + (last == null
+                                                ? "program '" + name + "'"
+                                                : last.program())));
     }
 }

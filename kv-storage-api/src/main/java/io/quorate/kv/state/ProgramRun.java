@@ -45,11 +45,10 @@ record ProgramRun(
 
     /** As {@link #outcome}, for a method of the program that has no reply. */
     KvOutcome perform(Consumer<ProgramContext> method) {
-        return outcomeOf(
-                () -> {
-                    method.accept(this);
-                    return Bytes.EMPTY;
-                });
+        return outcomeOf(() -> {
+            method.accept(this);
+            return Bytes.EMPTY;
+        });
     }
 
     private KvOutcome outcomeOf(Supplier<Bytes> run) {

@@ -233,10 +233,8 @@ public final class ProgramState {
         if (deadlines.nextPlain() > nodeMillis) {
             return Optional.empty();
         }
-        return queries.read(
-                        state ->
-                                StoredTable.deadlinesOf(Draft.ofQuery(state), columnFamily)
-                                        .map(which))
+        return queries.read(state ->
+                        StoredTable.deadlinesOf(Draft.ofQuery(state), columnFamily).map(which))
                 .filter(deadline -> deadline <= nodeMillis);
     }
 }

@@ -134,14 +134,9 @@ final class Queries {
         Validity before = validity;
         Optional<HeldState> state = store.holdForExport();
         try {
-            return state.map(
-                    held ->
-                            new HeldPrograms(
-                                    held,
-                                    view -> open(view, before),
-                                    programs,
-                                    limits,
-                                    nodeMillis));
+            return state.map(held ->
+                    new HeldPrograms(
+                            held, view -> open(view, before), programs, limits, nodeMillis));
         } catch (RuntimeException e) {
             state.ifPresent(HeldState::close);
             throw e;

@@ -87,12 +87,11 @@ final class Tables {
     /** Adds a draft's changes of tables to the changes of the batch. */
     void write(Draft draft, Changes changes) {
         draft.families()
-                .forEach(
-                        (family, overlay) -> {
-                            if (StoredTable.isTable(family)) {
-                                write(family, overlay, changes);
-                            }
-                        });
+                .forEach((family, overlay) -> {
+                    if (StoredTable.isTable(family)) {
+                        write(family, overlay, changes);
+                    }
+                });
     }
 
     private void write(String table, Overlay overlay, Changes changes) {
@@ -120,10 +119,8 @@ final class Tables {
         nextDeadlines.entrySet().stream()
                 .filter(table -> table.getValue() <= nowMillis)
                 .sorted(Map.Entry.comparingByValue())
-                .forEachOrdered(
-                        table ->
-                                new StoredTable(draft, table.getKey())
-                                        .expire(nowMillis, TICK_BYTES_MAX));
+                .forEachOrdered(table ->
+                        new StoredTable(draft, table.getKey()).expire(nowMillis, TICK_BYTES_MAX));
     }
 
     /**

@@ -152,17 +152,13 @@ final class Transactions {
         tables.write(draft, changes);
         Map<QualifiedKey, Optional<Bytes>> values = new LinkedHashMap<>();
         draft.families()
-                .forEach(
-                        (family, overlay) -> {
-                            if (!ColumnFamilies.isHidden(family)) {
-                                overlay.values()
-                                        .forEach(
-                                                (key, value) ->
-                                                        values.put(
-                                                                new QualifiedKey(family, key),
-                                                                value));
-                            }
-                        });
+                .forEach((family, overlay) -> {
+                    if (!ColumnFamilies.isHidden(family)) {
+                        overlay.values()
+                                .forEach((key, value) ->
+                                        values.put(new QualifiedKey(family, key), value));
+                    }
+                });
         if (!values.isEmpty()) {
             write(version, values, List.of(), changes);
         }
@@ -228,9 +224,8 @@ final class Transactions {
         }
         writes.values()
                 .keySet()
-                .forEach(
-                        qualified ->
-                                removeDeadline(qualified.columnFamily(), qualified.key(), changes));
+                .forEach(qualified ->
+                        removeDeadline(qualified.columnFamily(), qualified.key(), changes));
         return writes.isEmpty()
                 ? new KvOutcome.Done(version)
                 : write(version, writes.values(), writes.ranges(), changes);

@@ -203,15 +203,14 @@ public final class VersionedStore {
      * @hidden
      */
     public SpaceForecast tryOut(KvCommand command) {
-        return queries.read(
-                state ->
-                        command.action()
-                                .dispatch(
-                                        new CommandTrial(
-                                                state,
-                                                programs.available(),
-                                                timeOffset(),
-                                                command.timeMillis())));
+        return queries.read(state ->
+                command.action()
+                        .dispatch(
+                                new CommandTrial(
+                                        state,
+                                        programs.available(),
+                                        timeOffset(),
+                                        command.timeMillis())));
     }
 
     /**
@@ -439,12 +438,11 @@ public final class VersionedStore {
      */
     public void addListener(String columnFamily, Bytes prefix, Runnable listener) {
         WatchedPrefix watched = new WatchedPrefix(columnFamily, prefix);
-        addListener(
-                () -> {
-                    if (watched.takeChange()) {
-                        listener.run();
-                    }
-                });
+        addListener(() -> {
+            if (watched.takeChange()) {
+                listener.run();
+            }
+        });
         writer.watch(watched);
     }
 

@@ -78,12 +78,11 @@ class DeadlineReaderTest {
     void pagesTogetherHaveEveryKey() {
         for (int step = 0; step < 20; step++) {
             int first = step * 1_000;
-            rig.change(
-                    context -> {
-                        for (int i = first; i < first + 1_000; i++) {
-                            context.columnFamily(MAIN).put(Bytes.utf8("k" + i), A, 9_000);
-                        }
-                    });
+            rig.change(context -> {
+                for (int i = first; i < first + 1_000; i++) {
+                    context.columnFamily(MAIN).put(Bytes.utf8("k" + i), A, 9_000);
+                }
+            });
         }
         List<Entry> changed = new ArrayList<>();
         Page page = changedSince(0);

@@ -66,11 +66,9 @@ class DeferredWritesTest {
 
     private void apply(VersionedStore versions, Stream<KvCommand.Action> actions) {
         versions.apply(
-                actions.map(
-                                action ->
-                                        new PositionedCommand(
-                                                ++position,
-                                                new KvCommand(action, Optional.empty(), 0)))
+                actions.map(action ->
+                                new PositionedCommand(
+                                        ++position, new KvCommand(action, Optional.empty(), 0)))
                         .toList());
     }
 
@@ -213,10 +211,9 @@ class DeferredWritesTest {
         apply(
                 versions,
                 IntStream.range(0, 20)
-                        .mapToObj(
-                                key ->
-                                        new KvCommand.Write(
-                                                new KvOperation.Delete(MAIN, Layout.number(key)))));
+                        .mapToObj(key ->
+                                new KvCommand.Write(
+                                        new KvOperation.Delete(MAIN, Layout.number(key)))));
 
         assertThat(raw.size(MAIN).keys()).isEqualTo(3);
     }
@@ -282,23 +279,21 @@ class DeferredWritesTest {
                         new KvCommand.Commit(
                                 Transaction.blind(
                                         IntStream.range(0, 20)
-                                                .mapToObj(
-                                                        key ->
-                                                                new Mutation.Put(
-                                                                        MAIN,
-                                                                        Layout.number(key),
-                                                                        Layout.number(position)
-                                                                                .concat(
-                                                                                        Bytes.wrap(
-                                                                                                new byte
-                                                                                                        [20_000]))))
+                                                .mapToObj(key ->
+                                                        new Mutation.Put(
+                                                                MAIN,
+                                                                Layout.number(key),
+                                                                Layout.number(position)
+                                                                        .concat(
+                                                                                Bytes.wrap(
+                                                                                        new byte
+                                                                                                [20_000]))))
                                                 .toArray(Mutation[]::new)));
         apply(versions, Stream.of(all.get()));
         CompletableFuture<Void> writer =
-                CompletableFuture.runAsync(
-                        () ->
-                                IntStream.range(0, 200)
-                                        .forEach(i -> apply(versions, Stream.of(all.get()))));
+                CompletableFuture.runAsync(() ->
+                        IntStream.range(0, 200)
+                                .forEach(i -> apply(versions, Stream.of(all.get()))));
 
         long seen = 0;
         do {

@@ -44,18 +44,17 @@ class ExactSizeTest {
     private long scanned() {
         long[] bytes = {0};
         for (String family : store.columnFamilies()) {
-            store.read(
-                    view -> {
-                        StateRecords.scan(
-                                view,
-                                KeyRange.all(family),
-                                false,
-                                (key, value) -> {
-                                    bytes[0] += key.size() + value.size();
-                                    return true;
-                                });
-                        return view;
-                    });
+            store.read(view -> {
+                StateRecords.scan(
+                        view,
+                        KeyRange.all(family),
+                        false,
+                        (key, value) -> {
+                            bytes[0] += key.size() + value.size();
+                            return true;
+                        });
+                return view;
+            });
         }
         return bytes[0];
     }

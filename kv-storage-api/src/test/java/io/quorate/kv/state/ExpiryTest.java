@@ -141,13 +141,9 @@ class ExpiryTest {
 
     @Test
     void manyKeysExpireInBoundedSteps() {
-        rig.change(
-                context ->
-                        IntStream.range(0, 5_000)
-                                .forEach(
-                                        i ->
-                                                context.table("t")
-                                                        .put(Layout.number(i), A, 1_001 + i % 7)));
+        rig.change(context ->
+                IntStream.range(0, 5_000)
+                        .forEach(i -> context.table("t").put(Layout.number(i), A, 1_001 + i % 7)));
 
         rig.tickAt(2_000);
         assertThat(Long.parseLong(rig.query(0, context -> context.table("t").size())))

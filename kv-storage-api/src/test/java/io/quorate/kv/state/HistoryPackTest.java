@@ -46,12 +46,11 @@ class HistoryPackTest {
 
     private List<KvEntry> stored(Bytes prefix) {
         List<KvEntry> entries = new ArrayList<>();
-        return raw.read(
-                view -> {
-                    StateRecords.forEach(
-                            view, prefix, (key, value) -> entries.add(new KvEntry(key, value)));
-                    return entries;
-                });
+        return raw.read(view -> {
+            StateRecords.forEach(
+                    view, prefix, (key, value) -> entries.add(new KvEntry(key, value)));
+            return entries;
+        });
     }
 
     @Test
@@ -119,13 +118,10 @@ class HistoryPackTest {
                 mixed = new VersionedStore(packing, WINDOW);
             }
             List<PositionedCommand> commands =
-                    Stream.generate(
-                                    () ->
-                                            put(
-                                                    random.nextInt(4),
-                                                    random.nextInt(12) == 0
-                                                            ? 40_000
-                                                            : random.nextInt(3)))
+                    Stream.generate(() ->
+                                    put(
+                                            random.nextInt(4),
+                                            random.nextInt(12) == 0 ? 40_000 : random.nextInt(3)))
                             .limit(1 + random.nextInt(batch % 10 == 0 ? 150 : 10))
                             .toList();
             assertThat(mixed.apply(commands)).isEqualTo(plain.apply(commands));
@@ -154,11 +150,10 @@ class HistoryPackTest {
 
         for (KvStore store : List.of(packing, older)) {
             Optional<Bytes> value =
-                    store.read(
-                            view ->
-                                    new StateView(view, StateRecords.packedMeta(view), later)
-                                            .at(MAIN, 1)
-                                            .get(key(1)));
+                    store.read(view ->
+                            new StateView(view, StateRecords.packedMeta(view), later)
+                                    .at(MAIN, 1)
+                                    .get(key(1)));
             assertThat(value.map(Bytes::size)).contains(40_000);
         }
     }

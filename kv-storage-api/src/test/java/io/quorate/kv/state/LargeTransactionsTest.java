@@ -90,13 +90,12 @@ class LargeTransactionsTest {
     void keysWithTheSameHashCodeAreNoSlower() {
         Stream<Mutation> colliding =
                 IntStream.range(0, Transaction.MUTATIONS_MAX)
-                        .mapToObj(
-                                bits ->
-                                        put(
-                                                Bytes.utf8(
-                                                        Integer.toBinaryString(bits | 1 << 16)
-                                                                .replace("0", "Aa")
-                                                                .replace("1", "BB"))));
+                        .mapToObj(bits ->
+                                put(
+                                        Bytes.utf8(
+                                                Integer.toBinaryString(bits | 1 << 16)
+                                                        .replace("0", "Aa")
+                                                        .replace("1", "BB"))));
 
         assertThat(commit(colliding)).isInstanceOf(KvOutcome.Done.class);
     }
@@ -128,10 +127,9 @@ class LargeTransactionsTest {
             assertThat(errorOf(commitReads(readVersion, reads)))
                     .isEqualTo(
                             reads.stream()
-                                    .flatMap(
-                                            read ->
-                                                    errorOf(commitReads(readVersion, List.of(read)))
-                                                            .stream())
+                                    .flatMap(read ->
+                                            errorOf(commitReads(readVersion, List.of(read)))
+                                                    .stream())
                                     .findFirst());
         }
     }

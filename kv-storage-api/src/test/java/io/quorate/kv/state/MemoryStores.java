@@ -52,11 +52,10 @@ final class MemoryStores {
 
     /** A store that tells the name of each method before it calls that of {@code raw}. */
     static KvStore observed(KvStore raw, Consumer<String> beforeCall) {
-        return proxy(
-                (proxy, method, arguments) -> {
-                    beforeCall.accept(method.getName());
-                    return invoke(method, raw, arguments);
-                });
+        return proxy((proxy, method, arguments) -> {
+            beforeCall.accept(method.getName());
+            return invoke(method, raw, arguments);
+        });
     }
 
     private static KvStore proxy(InvocationHandler handler) {

@@ -178,11 +178,10 @@ class MergedCallTest {
         assertThat(merged(part(one, 1, "ab"), part(two, 1, "c"))).containsExactly("AB", "C");
 
         List<Bytes> outcomes = new ArrayList<>();
-        store.read(
-                view -> {
-                    StateRecords.forEach(view, Layout.OUTCOMES, (key, value) -> outcomes.add(key));
-                    return outcomes;
-                });
+        store.read(view -> {
+            StateRecords.forEach(view, Layout.OUTCOMES, (key, value) -> outcomes.add(key));
+            return outcomes;
+        });
         assertThat(outcomes).isEmpty();
         assertThat(written()).isEqualTo("abc");
     }

@@ -39,17 +39,15 @@ class ProgramEventsTest implements ProgramListener {
     @Test
     void listenerGetsTheEventsOfCallsThatTookEffect() {
         rig.change(context -> List.of(A, B).forEach(context::emit));
-        rig.change(
-                context -> {
-                    context.emit(A);
-                    throw new KvException(new KvError.Invalid("no"));
-                });
-        rig.change(
-                context -> {
-                    context.emit(A);
-                    context.discardChanges();
-                    context.emit(B);
-                });
+        rig.change(context -> {
+            context.emit(A);
+            throw new KvException(new KvError.Invalid("no"));
+        });
+        rig.change(context -> {
+            context.emit(A);
+            context.discardChanges();
+            context.emit(B);
+        });
         stopListening.run();
         rig.change(context -> context.emit(A));
 
@@ -61,11 +59,10 @@ class ProgramEventsTest implements ProgramListener {
         rig.change(
                 context -> List.of(A, B).forEach(key -> context.table("t").put(key, key, 2_000)));
         rig.now = 2_000;
-        rig.change(
-                context -> {
-                    context.table("t").put(B, B);
-                    context.emit(B);
-                });
+        rig.change(context -> {
+            context.table("t").put(B, B);
+            context.emit(B);
+        });
         rig.tickAt(2_001);
         rig.tickAt(2_002);
 
@@ -110,11 +107,10 @@ class ProgramEventsTest implements ProgramListener {
     void expiredKeyIsNotAnnouncedByACallThatFails() {
         rig.change(context -> context.table("t").put(A, A, 2_000));
         rig.now = 2_000;
-        rig.change(
-                context -> {
-                    context.table("t").put(A, B);
-                    throw new KvException(new KvError.Invalid("no"));
-                });
+        rig.change(context -> {
+            context.table("t").put(A, B);
+            throw new KvException(new KvError.Invalid("no"));
+        });
         rig.tickAt(2_001);
 
         assertThat(seen).containsExactly("3 expired t a");
@@ -122,14 +118,13 @@ class ProgramEventsTest implements ProgramListener {
 
     @Test
     void queryCannotEmit() {
-        assertThatThrownBy(
-                        () ->
-                                rig.query(
-                                        0,
-                                        context -> {
-                                            context.emit(A);
-                                            return "";
-                                        }))
+        assertThatThrownBy(() ->
+                        rig.query(
+                                0,
+                                context -> {
+                                    context.emit(A);
+                                    return "";
+                                }))
                 .hasMessageContaining("cannot run as a query");
     }
 

@@ -88,11 +88,10 @@ final class ProgramRig implements KvProgram {
     }
 
     String change(Consumer<ProgramContext> program) {
-        return call(
-                context -> {
-                    program.accept(context);
-                    return "done";
-                });
+        return call(context -> {
+            program.accept(context);
+            return "done";
+        });
     }
 
     String query(long nodeMillis, Function<ProgramContext, ?> program) {

@@ -27,13 +27,12 @@ class ProgramScanTest {
     void allKindsOfKeysScanLikeASortedMapInCallsAndQueries() {
         for (int call = 0; call < 300; call++) {
             assertThat(
-                            rig.change(
-                                    context -> {
-                                        for (int step = 0; step < 6; step++) {
-                                            change(context);
-                                            compare(context);
-                                        }
-                                    }))
+                            rig.change(context -> {
+                                for (int step = 0; step < 6; step++) {
+                                    change(context);
+                                    compare(context);
+                                }
+                            }))
                     .isEqualTo("done");
             assertThat(rig.query(0, this::compare)).isEqualTo("true");
         }
@@ -95,13 +94,9 @@ class ProgramScanTest {
 
     @Test
     void sweepDeletesABoundedNumberOfKeysAndSaysWhereToContinue() {
-        rig.change(
-                context ->
-                        Stream.of("a", "b1", "b2", "b3", "c")
-                                .forEach(
-                                        key ->
-                                                context.plainTable("t")
-                                                        .put(Bytes.utf8(key), Bytes.EMPTY)));
+        rig.change(context ->
+                Stream.of("a", "b1", "b2", "b3", "c")
+                        .forEach(key -> context.plainTable("t").put(Bytes.utf8(key), Bytes.EMPTY)));
         Function<ProgramContext, String> step =
                 context ->
                         context.plainTable("t")
@@ -111,32 +106,24 @@ class ProgramScanTest {
 
         assertThat(List.of(rig.call(step), rig.call(step))).containsExactly("b3", "end");
         List<String> left = new ArrayList<>();
-        rig.change(
-                context ->
-                        context.plainTable("t")
-                                .scan(
-                                        Scan.from(Bytes.EMPTY),
-                                        (key, value) -> left.add(key.toUtf8())));
+        rig.change(context ->
+                context.plainTable("t")
+                        .scan(Scan.from(Bytes.EMPTY), (key, value) -> left.add(key.toUtf8())));
         assertThat(left).containsExactly("a", "c");
     }
 
     @Test
     void sweepOfLargeValuesTakesFewAtATime() {
         Bytes large = Bytes.wrap(new byte[PlainTable.SWEEP_BYTES_MAX / 2]);
-        rig.change(
-                context ->
-                        Stream.of("a", "b", "c")
-                                .forEach(
-                                        key ->
-                                                context.plainTable("t")
-                                                        .put(Bytes.utf8(key), large)));
+        rig.change(context ->
+                Stream.of("a", "b", "c")
+                        .forEach(key -> context.plainTable("t").put(Bytes.utf8(key), large)));
         assertThat(
-                        rig.call(
-                                context ->
-                                        context.plainTable("t")
-                                                .sweep(Scan.from(Bytes.EMPTY), 100)
-                                                .orElseThrow()
-                                                .toUtf8()))
+                        rig.call(context ->
+                                context.plainTable("t")
+                                        .sweep(Scan.from(Bytes.EMPTY), 100)
+                                        .orElseThrow()
+                                        .toUtf8()))
                 .isEqualTo("c");
     }
 
@@ -144,13 +131,12 @@ class ProgramScanTest {
     void scanAfterAClearSeesOnlyTheKeysWrittenSince() {
         rig.change(context -> context.plainTable("t").put(Bytes.utf8("old"), Bytes.EMPTY));
         List<String> seen = new ArrayList<>();
-        rig.change(
-                context -> {
-                    PlainTable table = context.plainTable("t");
-                    table.clear();
-                    table.put(Bytes.utf8("new"), Bytes.EMPTY);
-                    table.scan(Scan.from(Bytes.EMPTY), (key, value) -> seen.add(key.toUtf8()));
-                });
+        rig.change(context -> {
+            PlainTable table = context.plainTable("t");
+            table.clear();
+            table.put(Bytes.utf8("new"), Bytes.EMPTY);
+            table.scan(Scan.from(Bytes.EMPTY), (key, value) -> seen.add(key.toUtf8()));
+        });
 
         assertThat(seen).containsExactly("new");
     }

@@ -43,13 +43,9 @@ class ProgramStateTest {
             model.values().removeIf(item -> item.deadlineMillis() <= rig.now);
 
             assertThat(
-                            rig.change(
-                                    context ->
-                                            IntStream.range(0, 4)
-                                                    .forEach(
-                                                            step ->
-                                                                    changeAndCompare(
-                                                                            context, model))))
+                            rig.change(context ->
+                                    IntStream.range(0, 4)
+                                            .forEach(step -> changeAndCompare(context, model))))
                     .isEqualTo("done");
         }
     }
@@ -90,17 +86,16 @@ class ProgramStateTest {
         rig.change(context -> context.table("t").put(A, A));
 
         String error =
-                rig.change(
-                        context -> {
-                            context.columnFamily(MAIN).put(B, B);
-                            context.table("t")
-                                    .scan(
-                                            Bytes.EMPTY,
-                                            item -> {
-                                                context.table("t").delete(A);
-                                                throw new IllegalStateException("local detail");
-                                            });
-                        });
+                rig.change(context -> {
+                    context.columnFamily(MAIN).put(B, B);
+                    context.table("t")
+                            .scan(
+                                    Bytes.EMPTY,
+                                    item -> {
+                                        context.table("t").delete(A);
+                                        throw new IllegalStateException("local detail");
+                                    });
+                });
 
         assertThat(error)
                 .contains("java.lang.IllegalStateException")
@@ -124,16 +119,12 @@ class ProgramStateTest {
                                     return method.invoke(store, arguments);
                                 });
 
-        assertThatThrownBy(
-                        () ->
-                                new ProgramRig(failing)
-                                        .call(
-                                                context ->
-                                                        catchThrowableOfType(
-                                                                UncheckedIOException.class,
-                                                                () ->
-                                                                        context.columnFamily(MAIN)
-                                                                                .get(A))))
+        assertThatThrownBy(() ->
+                        new ProgramRig(failing)
+                                .call(context ->
+                                        catchThrowableOfType(
+                                                UncheckedIOException.class,
+                                                () -> context.columnFamily(MAIN).get(A))))
                 .hasMessageContaining("bad sector");
         assertThat(store.appliedPosition()).isZero();
     }
@@ -143,15 +134,10 @@ class ProgramStateTest {
         Bytes large = Bytes.wrap(new byte[1 << 20]);
 
         assertThat(
-                        rig.change(
-                                context ->
-                                        IntStream.range(0, 64)
-                                                .forEach(
-                                                        i ->
-                                                                context.table("t")
-                                                                        .put(
-                                                                                Layout.number(i),
-                                                                                large))))
+                        rig.change(context ->
+                                IntStream.range(0, 64)
+                                        .forEach(i ->
+                                                context.table("t").put(Layout.number(i), large))))
                 .startsWith("a program's change of");
         assertThat(rig.call(context -> "x".repeat(ProgramContext.REPLY_BYTES_MAX + 1)))
                 .startsWith("a program's reply of");
@@ -160,14 +146,13 @@ class ProgramStateTest {
 
     @Test
     void aQueryCannotWrite() {
-        assertThatThrownBy(
-                        () ->
-                                rig.query(
-                                        0,
-                                        context -> {
-                                            context.table("t").put(A, A);
-                                            return "";
-                                        }))
+        assertThatThrownBy(() ->
+                        rig.query(
+                                0,
+                                context -> {
+                                    context.table("t").put(A, A);
+                                    return "";
+                                }))
                 .hasMessageContaining("cannot run as a query");
     }
 
@@ -233,10 +218,8 @@ class ProgramStateTest {
         Bytes encoded = KvCommandCodec.encode(command);
         rig.putFor(MAIN, A, 100);
         rig.putFor(MAIN, B, 200);
-        rig.change(
-                context ->
-                        context.table("t")
-                                .put(A, Layout.number(context.random().nextLong()), 5_000));
+        rig.change(context ->
+                context.table("t").put(A, Layout.number(context.random().nextLong()), 5_000));
         rig.tickAt(1_100);
 
         assertThat(encoded.toHex())

@@ -81,10 +81,8 @@ class StateInvariantTest {
         assertViolates(
                 "version 0 is readable",
                 () ->
-                        store.read(
-                                view ->
-                                        new StateView(
-                                                view, PackedMeta.withoutPacks(Meta.NEW), window)));
+                        store.read(view ->
+                                new StateView(view, PackedMeta.withoutPacks(Meta.NEW), window)));
     }
 
     @Test
@@ -235,11 +233,10 @@ class StateInvariantTest {
                                 Layout.META,
                                 new Meta(5, 0, false, true, NEVER_RESTORED).encode()),
                         put(Layout.FAMILY, Layout.history(4), RECORD.encode()));
-        stale.read(
-                view -> {
-                    history.load(view);
-                    return view;
-                });
+        stale.read(view -> {
+            history.load(view);
+            return view;
+        });
         assertViolates("1 expired versions", () -> history.finish(0, false, changes));
     }
 

@@ -50,9 +50,8 @@ class StoredRecordsTest {
         Arbitrary<String> families = Arbitraries.of("default", "a", "x".repeat(64));
         Arbitrary<KeyRange> ranges =
                 Combinators.combine(families, bytes(), bytes().optional())
-                        .as(
-                                (family, begin, more) ->
-                                        new KeyRange(family, begin, more.map(begin::concat)));
+                        .as((family, begin, more) ->
+                                new KeyRange(family, begin, more.map(begin::concat)));
         return Combinators.combine(
                         Combinators.combine(families, numbers(), bytes())
                                 .as(VersionRecord.WrittenKey::new)

@@ -44,10 +44,9 @@ class VersionedStoreTest {
     @Test
     void listenerThatThrowsChangesNothingForAnybodyElse() {
         AtomicInteger notified = new AtomicInteger();
-        versions.addListener(
-                () -> {
-                    throw new IllegalStateException("the listener fails");
-                });
+        versions.addListener(() -> {
+            throw new IllegalStateException("the listener fails");
+        });
         versions.addListener(notified::incrementAndGet);
 
         assertThat(versions.apply(List.of(put(1)))).containsExactly(new KvOutcome.Done(1));

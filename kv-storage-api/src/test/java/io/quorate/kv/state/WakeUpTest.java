@@ -58,20 +58,18 @@ class WakeUpTest {
 
     @Test
     void discardedCallsAndQueriesSetNoWakeTime() {
-        rig.change(
-                context -> {
-                    context.wakeAt(2_000);
-                    context.discardChanges();
-                });
+        rig.change(context -> {
+            context.wakeAt(2_000);
+            context.discardChanges();
+        });
 
-        assertThatThrownBy(
-                        () ->
-                                rig.query(
-                                        0,
-                                        context -> {
-                                            context.wakeAt(1);
-                                            return "";
-                                        }))
+        assertThatThrownBy(() ->
+                        rig.query(
+                                0,
+                                context -> {
+                                    context.wakeAt(1);
+                                    return "";
+                                }))
                 .hasMessageContaining("cannot run as a query");
         assertThat(rig.versions.programs().wakeTimes()).isEmpty();
     }

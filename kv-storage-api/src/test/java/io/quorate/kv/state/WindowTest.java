@@ -63,28 +63,24 @@ class WindowTest {
         made.stream()
                 .collect(Collectors.groupingBy(write -> List.of(write.incarnation(), write.key())))
                 .values()
-                .forEach(
-                        writes -> {
-                            Made first = writes.get(0);
-                            assertThat(window.writes(first.incarnation(), first.key()))
-                                    .map(Made::of)
-                                    .isEqualTo(writes);
+                .forEach(writes -> {
+                    Made first = writes.get(0);
+                    assertThat(window.writes(first.incarnation(), first.key()))
+                            .map(Made::of)
+                            .isEqualTo(writes);
+                    assertThat(
+                                    window.newestThrough(
+                                            first.version() - 1, first.incarnation(), first.key()))
+                            .isNull();
+                    writes.forEach(write ->
                             assertThat(
                                             window.newestThrough(
-                                                    first.version() - 1,
-                                                    first.incarnation(),
-                                                    first.key()))
-                                    .isNull();
-                            writes.forEach(
-                                    write ->
-                                            assertThat(
-                                                            window.newestThrough(
-                                                                    write.version(),
-                                                                    write.incarnation(),
-                                                                    write.key()))
-                                                    .extracting(Made::of)
-                                                    .isEqualTo(write));
-                        });
+                                                    write.version(),
+                                                    write.incarnation(),
+                                                    write.key()))
+                                    .extracting(Made::of)
+                                    .isEqualTo(write));
+                });
         assertThat(window.newest(3, key())).isNull();
     }
 
@@ -108,10 +104,9 @@ class WindowTest {
                             made.stream()
                                     .filter(write -> write.incarnation() == 1)
                                     .map(Made::key)
-                                    .filter(
-                                            key ->
-                                                    key.compareTo(begin) >= 0
-                                                            && (!ends || key.compareTo(end) < 0))
+                                    .filter(key ->
+                                            key.compareTo(begin) >= 0
+                                                    && (!ends || key.compareTo(end) < 0))
                                     .distinct()
                                     .sorted(
                                             reverse

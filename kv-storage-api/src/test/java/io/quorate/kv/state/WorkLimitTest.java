@@ -67,17 +67,16 @@ class WorkLimitTest {
         rig.change(context -> fill(context, Long.MAX_VALUE));
 
         String reply =
-                rig.callLimited(
-                        context -> {
-                            ProgramTable table = context.table("t");
-                            table.scan(
-                                    Bytes.EMPTY,
-                                    item -> {
-                                        table.delete(item.key());
-                                        return true;
-                                    });
-                            return repeat(1_100, WorkLimitTest::scan).apply(context);
-                        });
+                rig.callLimited(context -> {
+                    ProgramTable table = context.table("t");
+                    table.scan(
+                            Bytes.EMPTY,
+                            item -> {
+                                table.delete(item.key());
+                                return true;
+                            });
+                    return repeat(1_100, WorkLimitTest::scan).apply(context);
+                });
 
         assertThat(reply).startsWith(REFUSAL);
         assertThat(rig.query(0, context -> context.table("t").size())).isEqualTo("1000");
@@ -102,13 +101,12 @@ class WorkLimitTest {
     @Test
     void aWriteThatTheLimitHasInterruptedFailsTheCallEvenIfTheProgramCatchesIt() {
         String reply =
-                rig.callLimited(
-                        context -> {
-                            context.work().allow(1_000);
-                            Throwable caught = catchThrowable(() -> context.table("t").put(A, A));
-                            context.work().allow(Work.CALL_STEPS_MAX);
-                            return caught;
-                        });
+                rig.callLimited(context -> {
+                    context.work().allow(1_000);
+                    Throwable caught = catchThrowable(() -> context.table("t").put(A, A));
+                    context.work().allow(Work.CALL_STEPS_MAX);
+                    return caught;
+                });
 
         assertThat(reply).startsWith(REFUSAL);
         assertThat(rig.query(0, context -> context.table("t").get(A).isPresent()))
@@ -123,14 +121,13 @@ class WorkLimitTest {
         rig.now++;
 
         String reply =
-                rig.callLimited(
-                        context -> {
-                            context.columnFamily(MAIN).scan(A, item -> true);
-                            context.columnFamily(MAIN).put(c, c);
-                            context.discardChanges();
-                            context.columnFamily(MAIN).put(B, c);
-                            return "done";
-                        });
+                rig.callLimited(context -> {
+                    context.columnFamily(MAIN).scan(A, item -> true);
+                    context.columnFamily(MAIN).put(c, c);
+                    context.discardChanges();
+                    context.columnFamily(MAIN).put(B, c);
+                    return "done";
+                });
 
         assertThat(reply).isEqualTo("done");
         assertThat(rig.versions.get(MAIN, A)).isEmpty();
@@ -161,16 +158,15 @@ class WorkLimitTest {
                             context -> context.columnFamily(MAIN).put(B, A));
 
             String charged =
-                    each.callLimited(
-                            context -> {
-                                List<Long> charges = new ArrayList<>();
-                                for (Consumer<ProgramContext> step : steps) {
-                                    long before = context.work().steps();
-                                    step.accept(context);
-                                    charges.add(context.work().steps() - before);
-                                }
-                                return charges;
-                            });
+                    each.callLimited(context -> {
+                        List<Long> charges = new ArrayList<>();
+                        for (Consumer<ProgramContext> step : steps) {
+                            long before = context.work().steps();
+                            step.accept(context);
+                            charges.add(context.work().steps() - before);
+                        }
+                        return charges;
+                    });
 
             assertThat(charged)
                     .as("other charges need a new version of the limited call")
@@ -190,9 +186,8 @@ class WorkLimitTest {
         assertThatThrownBy(() -> rig.apply(limited)).isInstanceOf(ProgramMissingException.class);
         assertThat(rig.versions.programs().awaited()).contains(missing);
         assertThat(Stream.of(List.<Bytes>of(), List.of(A), List.of(Layout.number(-1).concat(A))))
-                .allSatisfy(
-                        malformed ->
-                                assertThat(rig.apply(ProgramRig.command(LimitedCall.ID, malformed)))
-                                        .isInstanceOf(KvOutcome.Rejected.class));
+                .allSatisfy(malformed ->
+                        assertThat(rig.apply(ProgramRig.command(LimitedCall.ID, malformed)))
+                                .isInstanceOf(KvOutcome.Rejected.class));
     }
 }

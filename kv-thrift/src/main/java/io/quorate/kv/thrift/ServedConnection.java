@@ -193,14 +193,13 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
             page.attach(service.open(method, arguments.request(), page));
         } else {
             service.call(method, arguments.request())
-                    .whenComplete(
-                            (reply, failure) -> {
-                                if (failure == null) {
-                                    call.succeed(reply);
-                                } else {
-                                    call.fail(KvFailure.of(failure));
-                                }
-                            });
+                    .whenComplete((reply, failure) -> {
+                        if (failure == null) {
+                            call.succeed(reply);
+                        } else {
+                            call.fail(KvFailure.of(failure));
+                        }
+                    });
         }
     }
 

@@ -118,11 +118,10 @@ final class ThriftFrontEnd implements KvFrontEnd {
                         memory);
         connections.put(channel, connection);
         channel.closeFuture()
-                .addListener(
-                        end -> {
-                            connections.remove(channel);
-                            memory.close();
-                        });
+                .addListener(end -> {
+                    connections.remove(channel);
+                    memory.close();
+                });
         if (closed) {
             channel.close();
             return;

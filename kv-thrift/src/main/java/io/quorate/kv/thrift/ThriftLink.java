@@ -147,22 +147,16 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
                         Channel::close);
         CompletableFuture<Channel> race = addresses.start();
         closeFuture.thenRun(() -> race.cancel(false));
-        race.whenComplete(
-                (socket, failure) ->
-                        execute(
-                                () -> {
-                                    if (failure == null) {
-                                        onConnected(socket, engine);
-                                        addresses.whenOutdated(
-                                                () ->
-                                                        execute(
-                                                                () ->
-                                                                        closeWith(
-                                                                                "its name has another address")));
-                                    } else {
-                                        closeWith(String.valueOf(failure.getMessage()));
-                                    }
-                                }));
+        race.whenComplete((socket, failure) ->
+                execute(() -> {
+                    if (failure == null) {
+                        onConnected(socket, engine);
+                        addresses.whenOutdated(
+                                () -> execute(() -> closeWith("its name has another address")));
+                    } else {
+                        closeWith(String.valueOf(failure.getMessage()));
+                    }
+                }));
     }
 
     private CompletableFuture<Channel> attempt(InetSocketAddress address) {
@@ -177,20 +171,18 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
                         .handler(new ChannelInboundHandlerAdapter())
                         .connect(address);
         CompletableFuture<Channel> connected = new CompletableFuture<>();
-        attempt.addListener(
-                done -> {
-                    if (done.isSuccess()) {
-                        connected.complete(attempt.channel());
-                    } else {
-                        connected.completeExceptionally(done.cause());
-                    }
-                });
-        connected.whenComplete(
-                (socket, failure) -> {
-                    if (failure != null && attempt.channel().isRegistered()) {
-                        attempt.channel().close();
-                    }
-                });
+        attempt.addListener(done -> {
+            if (done.isSuccess()) {
+                connected.complete(attempt.channel());
+            } else {
+                connected.completeExceptionally(done.cause());
+            }
+        });
+        connected.whenComplete((socket, failure) -> {
+            if (failure != null && attempt.channel().isRegistered()) {
+                attempt.channel().close();
+            }
+        });
         return connected;
     }
 
@@ -228,14 +220,13 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
             return;
         }
         handler.handshakeFuture()
-                .addListener(
-                        done -> {
-                            if (done.isSuccess()) {
-                                begin();
-                            } else {
-                                closeWith("no TLS handshake: " + done.cause().getMessage());
-                            }
-                        });
+                .addListener(done -> {
+                    if (done.isSuccess()) {
+                        begin();
+                    } else {
+                        closeWith("no TLS handshake: " + done.cause().getMessage());
+                    }
+                });
     }
 
     private void begin() {

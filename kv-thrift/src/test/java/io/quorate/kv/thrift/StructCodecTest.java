@@ -205,10 +205,9 @@ class StructCodecTest {
     @Test
     void aFrameOfNeitherProtocolIsNone() {
         for (String text : List.of("GET / HTTP/1.1", "\u0001\u0002\u0003", "")) {
-            assertThatThrownBy(
-                            () ->
-                                    ThriftFrame.read(
-                                            text.getBytes(java.nio.charset.StandardCharsets.UTF_8)))
+            assertThatThrownBy(() ->
+                            ThriftFrame.read(
+                                    text.getBytes(java.nio.charset.StandardCharsets.UTF_8)))
                     .isInstanceOf(TException.class);
         }
     }

@@ -265,14 +265,13 @@ class ThriftCallTest {
         }
         assertThat(callers).extracting(KvCaller::token).isEqualTo(tokens);
         assertThat(callers)
-                .allSatisfy(
-                        caller -> {
-                            assertThat(caller.address())
-                                    .hasValueSatisfying(
-                                            from -> assertThat(from.isLoopbackAddress()).isTrue());
-                            assertThat(caller.certificate()).isEmpty();
-                            assertThat(caller.forwarded()).isFalse();
-                        });
+                .allSatisfy(caller -> {
+                    assertThat(caller.address())
+                            .hasValueSatisfying(
+                                    from -> assertThat(from.isLoopbackAddress()).isTrue());
+                    assertThat(caller.certificate()).isEmpty();
+                    assertThat(caller.forwarded()).isFalse();
+                });
     }
 
     /** As C++ and Go send a string that is absent. */

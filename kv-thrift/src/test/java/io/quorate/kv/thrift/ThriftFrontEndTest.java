@@ -237,10 +237,9 @@ class ThriftFrontEndTest {
             assertThat(refusal.message()).isEqualTo(new TMessage("get", TMessageType.EXCEPTION, 5));
             assertThat(TApplicationException.readFrom(refusal.body()))
                     .hasMessageContaining("the arguments cannot be read")
-                    .satisfies(
-                            e ->
-                                    assertThat(e.getType())
-                                            .isEqualTo(TApplicationException.PROTOCOL_ERROR));
+                    .satisfies(e ->
+                            assertThat(e.getType())
+                                    .isEqualTo(TApplicationException.PROTOCOL_ERROR));
         }
         assertThat(service.gets).hasValue(0);
         socket.getOutputStream()
@@ -472,12 +471,10 @@ class ThriftFrontEndTest {
                                                         ""))));
         ThriftFrame answer = answer(socket);
         assertThat(failure(() -> CallCodec.readResult(answer.body(), method)).detail())
-                .satisfies(
-                        detail -> {
-                            assertThat(detail.getCode()).isEqualTo("TIMEOUT");
-                            assertThat(detail.getOutcomeUnknown())
-                                    .isEqualTo(method == KvMethod.WRITE);
-                        });
+                .satisfies(detail -> {
+                    assertThat(detail.getCode()).isEqualTo("TIMEOUT");
+                    assertThat(detail.getOutcomeUnknown()).isEqualTo(method == KvMethod.WRITE);
+                });
         service.writes.remove().complete(method.reply());
         // The first answer may overtake one that the other thread would write.
         for (int i = 0; i < 2; i++) {

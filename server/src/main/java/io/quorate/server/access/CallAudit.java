@@ -111,12 +111,11 @@ public final class CallAudit {
                     new AuditEvent(
                             Kind.DELETION, "Commit", deleted(write), outcome, unknown, version);
             isLargeDeletion(write, version)
-                    .thenAccept(
-                            isLarge -> {
-                                if (isLarge) {
-                                    log.record(who, event);
-                                }
-                            });
+                    .thenAccept(isLarge -> {
+                        if (isLarge) {
+                            log.record(who, event);
+                        }
+                    });
         }
     }
 
@@ -130,10 +129,9 @@ public final class CallAudit {
                 CompletableFuture.completedFuture(mutations(write, Mutation.Kind.DELETE).size());
         for (Mutation range : ranges) {
             keys =
-                    keys.thenCompose(
-                            sum ->
-                                    past.range(firstKeys(range), version.getAsLong() - 1)
-                                            .thenApply(held -> sum + held.entries().size()));
+                    keys.thenCompose(sum ->
+                            past.range(firstKeys(range), version.getAsLong() - 1)
+                                    .thenApply(held -> sum + held.entries().size()));
         }
         return keys.handle((sum, failure) -> sum == null || sum >= AuditLog.LARGE_DELETION_KEYS);
     }

@@ -196,16 +196,15 @@ public final class Gate {
             KvCaller caller, Rights rights, KvMethod<?, ?> method, Message request) {
         if (MethodRules.of(method).scope() == MethodRules.Scope.CLUSTER && !rights.isOperator()) {
             return lacking(rights, method.needs(), method.name())
-                    .or(
-                            () ->
-                                    Optional.of(
-                                            denial(
-                                                    rights,
-                                                    new DataRules.Lack(
-                                                            Refusal.Reason.COMMAND,
-                                                            "call "
-                                                                    + method.name()
-                                                                    + ", which is for the cluster's operators"))));
+                    .or(() ->
+                            Optional.of(
+                                    denial(
+                                            rights,
+                                            new DataRules.Lack(
+                                                    Refusal.Reason.COMMAND,
+                                                    "call "
+                                                            + method.name()
+                                                            + ", which is for the cluster's operators"))));
         }
         if (method == KvMethod.LOGIN
                 || (isAboutStatus(method, request) && users.callers().showsStatusTo(caller))) {

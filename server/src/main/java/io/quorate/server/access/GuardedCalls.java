@@ -91,15 +91,8 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
                         ? (CompletionStage<A>) restricted(rights, method, request)
                         : target.call(method, request);
         return CallAudit.concerns(method, request)
-                ? reply.whenComplete(
-                        (answer, failure) ->
-                                gate.audit()
-                                        .record(
-                                                requester(rights),
-                                                method,
-                                                request,
-                                                answer,
-                                                failure))
+                ? reply.whenComplete((answer, failure) ->
+                        gate.audit().record(requester(rights), method, request, answer, failure))
                 : reply;
     }
 
@@ -122,11 +115,8 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
     private CompletionStage<WriteReply> inOwnSessions(SessionSeal seal, WriteRequest write) {
         CompletionStage<WriteReply> reply = target.call(KvMethod.WRITE, seal.open(write));
         return write.hasOpenSession()
-                ? reply.thenApply(
-                        opened ->
-                                opened.toBuilder()
-                                        .setVersion(seal.seal(opened.getVersion()))
-                                        .build())
+                ? reply.thenApply(opened ->
+                        opened.toBuilder().setVersion(seal.seal(opened.getVersion())).build())
                 : reply;
     }
 

@@ -26,11 +26,8 @@ record UserMethods(
         }
         if (request instanceof UserTable table) {
             return access.changeUsers(who, editor -> replace(editor, table))
-                    .thenApply(
-                            stored ->
-                                    SetUsersReply.newBuilder()
-                                            .setRevision(stored.getRevision())
-                                            .build());
+                    .thenApply(stored ->
+                            SetUsersReply.newBuilder().setRevision(stored.getRevision()).build());
         }
         return access.readUsers()
                 .thenApply(table -> table.toBuilder().setNamespace(namespace.orElse("")).build());

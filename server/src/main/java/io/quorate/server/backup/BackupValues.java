@@ -17,11 +17,10 @@ public final class BackupValues {
         this.backups = backups;
         this.settings =
                 BackupConfig.location(config.values())
-                        .map(
-                                any ->
-                                        Settings.of(
-                                                new SchedulerProvider(),
-                                                BackupConfig.given(config.values())));
+                        .map(any ->
+                                Settings.of(
+                                        new SchedulerProvider(),
+                                        BackupConfig.given(config.values())));
     }
 
     /** For {@code default}, the worst of the node's namespaces. Empty without backups. */

@@ -214,16 +214,14 @@ public final class NodeBackups implements AutoCloseable {
             if (entry.getReady()) {
                 readyEntry = Optional.of(entry);
             }
-            return readyEntry.map(
-                    ready ->
-                            new NamespaceArchive(
-                                            history,
-                                            ready.getName(),
-                                            ready.getId(),
-                                            new KeptWindow(
-                                                    ready.getHistoryVersions(),
-                                                    ready.getHistoryBytes()))
-                                    .toString());
+            return readyEntry.map(ready ->
+                    new NamespaceArchive(
+                                    history,
+                                    ready.getName(),
+                                    ready.getId(),
+                                    new KeptWindow(
+                                            ready.getHistoryVersions(), ready.getHistoryBytes()))
+                            .toString());
         }
 
         @Override

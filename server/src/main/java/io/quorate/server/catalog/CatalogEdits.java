@@ -63,17 +63,13 @@ final class CatalogEdits {
         }
         if (!batch.isEmpty()) {
             attempt(batch, 1)
-                    .whenComplete(
-                            (done, failure) -> {
-                                if (failure != null) {
-                                    batch.forEach(
-                                            edit ->
-                                                    edit.result()
-                                                            .completeExceptionally(
-                                                                    KvFailure.of(failure)));
-                                }
-                                writeWaiting();
-                            });
+                    .whenComplete((done, failure) -> {
+                        if (failure != null) {
+                            batch.forEach(edit ->
+                                    edit.result().completeExceptionally(KvFailure.of(failure)));
+                        }
+                        writeWaiting();
+                    });
         }
     }
 
@@ -83,29 +79,24 @@ final class CatalogEdits {
                     KvErrorCode.CONFLICT, "others keep changing the namespaces; try again", false);
         }
         return read.get()
-                .thenCompose(
-                        before -> {
-                            // A refusal may be due to an earlier edit of the batch, so it counts
-                            // only once that is stored.
-                            Map<Edit, RuntimeException> refused = new HashMap<>();
-                            NamespaceCatalog after = edited(before, batch, refused);
-                            CompletionStage<Optional<NamespaceCatalog>> stored =
-                                    after.equals(before)
-                                            ? CompletableFuture.completedFuture(Optional.of(before))
-                                            : write.apply(after);
-                            return stored.thenCompose(
-                                    catalog -> {
-                                        if (catalog.isEmpty()) {
-                                            return attempt(batch, number + 1);
-                                        }
-                                        refused.forEach(
-                                                (edit, why) ->
-                                                        edit.result().completeExceptionally(why));
-                                        batch.forEach(
-                                                edit -> edit.result().complete(catalog.get()));
-                                        return CompletableFuture.allOf();
-                                    });
-                        });
+                .thenCompose(before -> {
+                    // A refusal may be due to an earlier edit of the batch, so it counts
+                    // only once that is stored.
+                    Map<Edit, RuntimeException> refused = new HashMap<>();
+                    NamespaceCatalog after = edited(before, batch, refused);
+                    CompletionStage<Optional<NamespaceCatalog>> stored =
+                            after.equals(before)
+                                    ? CompletableFuture.completedFuture(Optional.of(before))
+                                    : write.apply(after);
+                    return stored.thenCompose(catalog -> {
+                        if (catalog.isEmpty()) {
+                            return attempt(batch, number + 1);
+                        }
+                        refused.forEach((edit, why) -> edit.result().completeExceptionally(why));
+                        batch.forEach(edit -> edit.result().complete(catalog.get()));
+                        return CompletableFuture.allOf();
+                    });
+                });
     }
 
     private static NamespaceCatalog edited(

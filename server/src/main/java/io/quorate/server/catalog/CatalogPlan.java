@@ -67,24 +67,19 @@ public final class CatalogPlan implements Plan {
     @Override
     public CompletionStage<Optional<Assignment>> read(int group) {
         return catalog.read()
-                .thenApply(
-                        current ->
-                                assignments(current)
-                                        .filter(each -> each.group() == group)
-                                        .findFirst());
+                .thenApply(current ->
+                        assignments(current).filter(each -> each.group() == group).findFirst());
     }
 
     @Override
     public CompletionStage<?> advance(Assignment seen, Assignment.Phase next) {
-        return catalog.change(
-                current ->
-                        current.getNamespacesBuilderList().stream()
-                                .filter(
-                                        each ->
-                                                each.getGroup() == seen.group()
-                                                        && assignmentOf(each.build()).equals(seen))
-                                .findFirst()
-                                .ifPresent(namespace -> enter(next, namespace, current)));
+        return catalog.change(current ->
+                current.getNamespacesBuilderList().stream()
+                        .filter(each ->
+                                each.getGroup() == seen.group()
+                                        && assignmentOf(each.build()).equals(seen))
+                        .findFirst()
+                        .ifPresent(namespace -> enter(next, namespace, current)));
     }
 
     private static void enter(

@@ -162,15 +162,14 @@ public final class LocalCatalog implements NodeService, NodeInfoPart {
 
     private CompletionStage<Optional<NamespaceCatalog>> write(NamespaceCatalog next) {
         return calls.write(next.getRevision(), next.toBuilder().clearRevision().build())
-                .thenApply(
-                        revision ->
-                                revision.isEmpty()
-                                        ? Optional.empty()
-                                        : Optional.of(
-                                                adopt(
-                                                        next.toBuilder()
-                                                                .setRevision(revision.getAsLong())
-                                                                .build())));
+                .thenApply(revision ->
+                        revision.isEmpty()
+                                ? Optional.empty()
+                                : Optional.of(
+                                        adopt(
+                                                next.toBuilder()
+                                                        .setRevision(revision.getAsLong())
+                                                        .build())));
     }
 
     private void onApplied(StoredRecord record) {

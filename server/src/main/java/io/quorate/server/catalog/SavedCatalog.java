@@ -64,17 +64,15 @@ public final class SavedCatalog implements NodeService {
 
     @Override
     public void start() {
-        catalog.onChange(
-                () -> {
-                    saving.runWithin(0);
-                    confirm();
-                });
+        catalog.onChange(() -> {
+            saving.runWithin(0);
+            confirm();
+        });
         load(folder.resolve(FILE))
-                .ifPresent(
-                        saved -> {
-                            loaded = saved;
-                            catalog.assume(saved);
-                        });
+                .ifPresent(saved -> {
+                    loaded = saved;
+                    catalog.assume(saved);
+                });
     }
 
     /** Has the catalog read, with retries, unless it {@link LocalCatalog#isConfirmed}. */

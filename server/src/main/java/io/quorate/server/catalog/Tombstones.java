@@ -25,9 +25,8 @@ public final class Tombstones {
     public static boolean mayHaveHadClients(NamespaceCatalog catalog, String name) {
         return catalog.hasRestoredGroups()
                 || catalog.getDeletedMap().keySet().stream()
-                        .anyMatch(
-                                group ->
-                                        catalog.getDeletedNamesOrDefault(group, name).equals(name));
+                        .anyMatch(group ->
+                                catalog.getDeletedNamesOrDefault(group, name).equals(name));
     }
 
     /**

@@ -111,11 +111,10 @@ public final class Clocks implements NodeService, StatusPart {
         this.scheduler = scheduler;
         this.readings = new ClockReadings(scheduler::wallMillis, scheduler::nanoTime);
         this.time = new GroupTime(readings, store::timeMillis);
-        peers.onClock(
-                (peer, millis) -> {
-                    record(peer, millis);
-                    logChange();
-                });
+        peers.onClock((peer, millis) -> {
+            record(peer, millis);
+            logChange();
+        });
     }
 
     /** As {@link ClockReadings#majorityMillis}. */
@@ -131,12 +130,11 @@ public final class Clocks implements NodeService, StatusPart {
     @Override
     public void start() {
         scheduler.every(PERIOD_MILLIS, this::sample);
-        engine.addListener(
-                event -> {
-                    if (event.kind() == EngineEvent.Kind.LEADER_CHANGED) {
-                        scheduler.after(0, () -> hasTakenOver(engine.status()));
-                    }
-                });
+        engine.addListener(event -> {
+            if (event.kind() == EngineEvent.Kind.LEADER_CHANGED) {
+                scheduler.after(0, () -> hasTakenOver(engine.status()));
+            }
+        });
     }
 
     /**

@@ -35,14 +35,13 @@ final class Takeover {
         long epoch = status.epoch();
         if (completed.get() < epoch && begun.getAndAccumulate(epoch, Math::max) < epoch) {
             engine.read(ReadMode.LINEARIZABLE)
-                    .whenComplete(
-                            (read, failure) -> {
-                                if (read instanceof ReadResult.Ready) {
-                                    completed.accumulateAndGet(epoch, Math::max);
-                                } else {
-                                    begun.compareAndSet(epoch, NONE);
-                                }
-                            });
+                    .whenComplete((read, failure) -> {
+                        if (read instanceof ReadResult.Ready) {
+                            completed.accumulateAndGet(epoch, Math::max);
+                        } else {
+                            begun.compareAndSet(epoch, NONE);
+                        }
+                    });
         }
         return completed.get() == epoch;
     }

@@ -206,11 +206,10 @@ public final class TimeCorrection implements NodeService, StatusPart {
      */
     private CompletionStage<Long> propose() {
         return engine.read(ReadMode.LINEARIZABLE)
-                .thenCompose(
-                        read ->
-                                read instanceof ReadResult.Ready
-                                        ? proposeIfNeeded()
-                                        : RecurringTask.againAfter(RecurringTask.IDLE));
+                .thenCompose(read ->
+                        read instanceof ReadResult.Ready
+                                ? proposeIfNeeded()
+                                : RecurringTask.againAfter(RecurringTask.IDLE));
     }
 
     private CompletionStage<Long> proposeIfNeeded() {
@@ -239,28 +238,26 @@ public final class TimeCorrection implements NodeService, StatusPart {
         long millis = Math.abs(exact) < TOLERANCE_MILLIS / 4 ? 0 : exact;
         TimeOffset next = present.changedTo(millis, TOLERANCE_MILLIS / 2);
         return change(status, next)
-                .thenApply(
-                        version -> {
-                            LOG.warn(
-                                    "the cluster's time was {}, and follows them from version {} on; existing keys and sessions keep the time that they had left",
-                                    gap.text(),
-                                    version);
-                            return RecurringTask.IDLE;
-                        });
+                .thenApply(version -> {
+                    LOG.warn(
+                            "the cluster's time was {}, and follows them from version {} on; existing keys and sessions keep the time that they had left",
+                            gap.text(),
+                            version);
+                    return RecurringTask.IDLE;
+                });
     }
 
     private CompletionStage<Long> recordLag(EngineStatus status) {
         TimeOffset present = store.timeOffset();
         TimeLead lead = clocks.lead();
         return change(status, lead.addedTo(present))
-                .thenApply(
-                        version -> {
-                            LOG.warn(
-                                    "the cluster's time is {} s behind a clock that may be right; from version {} on, keys and sessions keep their time whichever clock is",
-                                    Math.round((present.millis() - lead.overUpperMillis()) / 1e3),
-                                    version);
-                            return RecurringTask.IDLE;
-                        });
+                .thenApply(version -> {
+                    LOG.warn(
+                            "the cluster's time is {} s behind a clock that may be right; from version {} on, keys and sessions keep their time whichever clock is",
+                            Math.round((present.millis() - lead.overUpperMillis()) / 1e3),
+                            version);
+                    return RecurringTask.IDLE;
+                });
     }
 
     private CompletionStage<Long> change(EngineStatus status, TimeOffset next) {

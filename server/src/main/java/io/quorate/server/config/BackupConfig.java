@@ -74,11 +74,10 @@ public final class BackupConfig {
     /** The scheduler of a node; empty if its config has no backups. */
     public static Optional<BackupScheduler> open(NodeConfig config) {
         return location(config.values())
-                .map(
-                        any ->
-                                PROVIDER.open(
-                                        config.self(),
-                                        config.dataDirectory(),
-                                        Settings.of(PROVIDER, given(config.values()))));
+                .map(any ->
+                        PROVIDER.open(
+                                config.self(),
+                                config.dataDirectory(),
+                                Settings.of(PROVIDER, given(config.values()))));
     }
 }

@@ -240,10 +240,8 @@ public final class ConfigReader {
             }
             List<Member> all = members.members().stream().map(Config.MemberConfig::member).toList();
             chosen(Part.TRANSPORT)
-                    .map(
-                            old ->
-                                    TransportChangeConfig.problems(
-                                            values, (TransportProvider) old, all))
+                    .map(old ->
+                            TransportChangeConfig.problems(values, (TransportProvider) old, all))
                     .orElse(List.of())
                     .forEach(problem -> mistake(problem.key(), problem.problem()));
         }
@@ -251,11 +249,8 @@ public final class ConfigReader {
         private void checkBackups() {
             if (faulty.stream().noneMatch(key -> key.startsWith(BackupConfig.PREFIX))) {
                 BackupConfig.problems(values)
-                        .forEach(
-                                problem ->
-                                        mistake(
-                                                BackupConfig.PREFIX + problem.key(),
-                                                problem.problem()));
+                        .forEach(problem ->
+                                mistake(BackupConfig.PREFIX + problem.key(), problem.problem()));
             }
         }
 
@@ -455,14 +450,12 @@ public final class ConfigReader {
             long command = schema.typed(values).size(ConfigSchema.COMMAND_BYTES);
             if (sources.values.containsKey(ConfigSchema.COMMAND_BYTES) && !standalone) {
                 cause.filter(key -> command < need.bytes())
-                        .ifPresent(
-                                key ->
-                                        mistake(
-                                                key,
-                                                "contradicts another: %s must be at least %d for the largest request; raise it, or leave it out"
-                                                        .formatted(
-                                                                ConfigSchema.COMMAND_BYTES,
-                                                                need.bytes())));
+                        .ifPresent(key ->
+                                mistake(
+                                        key,
+                                        "contradicts another: %s must be at least %d for the largest request; raise it, or leave it out"
+                                                .formatted(
+                                                        ConfigSchema.COMMAND_BYTES, need.bytes())));
             } else if (cause.isPresent() && need.bytes() > KvLimits.DEFAULT.commandBytesMax()) {
                 values.put(
                         ConfigSchema.COMMAND_BYTES, Long.toString(Math.max(command, need.bytes())));

@@ -124,11 +124,10 @@ public final class ConfigReference {
                 members();
             }
         }
-        parts.forEach(
-                (heading, own) -> {
-                    page.append(heading);
-                    table(own);
-                });
+        parts.forEach((heading, own) -> {
+            page.append(heading);
+            table(own);
+        });
         return page.toString();
     }
 
@@ -190,14 +189,10 @@ public final class ConfigReference {
             String key = setting.key();
             row(code(key) + "<br>" + code(ConfigReader.environmentName(key)), setting);
         }
-        shared.forEach(
-                (table, keys) -> {
-                    page.append("\nAs in [")
-                            .append(table)
-                            .append("](#")
-                            .append(table.replace(".", ""));
-                    page.append("): ").append(String.join(", ", keys)).append(".\n");
-                });
+        shared.forEach((table, keys) -> {
+            page.append("\nAs in [").append(table).append("](#").append(table.replace(".", ""));
+            page.append("): ").append(String.join(", ", keys)).append(".\n");
+        });
     }
 
     private void members() {
@@ -215,13 +210,12 @@ public final class ConfigReference {
 
     private String acceptedValuesOf(Setting setting) {
         return Optional.ofNullable(names.get(setting.key()))
-                .orElseGet(
-                        () ->
-                                setting.type() == Setting.Type.CHOICE
-                                        ? setting.choices().stream()
-                                                .map(ConfigReference::code)
-                                                .collect(Collectors.joining(", "))
-                                        : setting.taken().replaceFirst("^an? (.* from )?", ""));
+                .orElseGet(() ->
+                        setting.type() == Setting.Type.CHOICE
+                                ? setting.choices().stream()
+                                        .map(ConfigReference::code)
+                                        .collect(Collectors.joining(", "))
+                                : setting.taken().replaceFirst("^an? (.* from )?", ""));
     }
 
     private static String code(String text) {

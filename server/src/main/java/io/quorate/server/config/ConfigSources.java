@@ -143,17 +143,16 @@ final class ConfigSources {
         warnings.addAll(translation.remarks());
         List<String> meaningless = new ArrayList<>();
         new TreeMap<>(translation.rest())
-                .forEach(
-                        (key, given) -> {
-                            if (schema.settings().containsKey(aliases.key(key))) {
-                                put(key, inFile(given));
-                            } else if (SecurityChecks.isProtection(key, given.text())) {
-                                mistakes.add(new Mistake(given.origin(), key, MAY_PROTECT));
-                            } else {
-                                meaningless.add(key);
-                                typed.forget(key, given.origin());
-                            }
-                        });
+                .forEach((key, given) -> {
+                    if (schema.settings().containsKey(aliases.key(key))) {
+                        put(key, inFile(given));
+                    } else if (SecurityChecks.isProtection(key, given.text())) {
+                        mistakes.add(new Mistake(given.origin(), key, MAY_PROTECT));
+                    } else {
+                        meaningless.add(key);
+                        typed.forget(key, given.origin());
+                    }
+                });
         if (!meaningless.isEmpty()) {
             warnings.add("has no meaning here: " + String.join(", ", meaningless));
         }
@@ -234,19 +233,18 @@ final class ConfigSources {
         Map<String, String> keys = new TreeMap<>();
         schema.settings().keySet().forEach(key -> keys.put(ConfigSchema.environmentName(key), key));
         new TreeMap<>(environment)
-                .forEach(
-                        (name, value) -> {
-                            String key = keys.get(name);
-                            if (key != null) {
-                                readVariable(name, key, value);
-                            } else if (OtherVariables.isMistake(name, value, keys.keySet())) {
-                                mistakes.add(
-                                        new Mistake(
-                                                ENVIRONMENT,
-                                                name,
-                                                ConfigSchema.unknown(name, keys.keySet())));
-                            }
-                        });
+                .forEach((name, value) -> {
+                    String key = keys.get(name);
+                    if (key != null) {
+                        readVariable(name, key, value);
+                    } else if (OtherVariables.isMistake(name, value, keys.keySet())) {
+                        mistakes.add(
+                                new Mistake(
+                                        ENVIRONMENT,
+                                        name,
+                                        ConfigSchema.unknown(name, keys.keySet())));
+                    }
+                });
     }
 
     /**
@@ -258,10 +256,9 @@ final class ConfigSources {
         String other =
                 Optional.ofNullable(values.get(key))
                         .map(ConfigValue::text)
-                        .or(
-                                () ->
-                                        Optional.ofNullable(schema.settings().get(key))
-                                                .map(Setting::defaultValue))
+                        .or(() ->
+                                Optional.ofNullable(schema.settings().get(key))
+                                        .map(Setting::defaultValue))
                         .orElse("");
         if (TypedText.stripped(value).isEmpty() && !other.isEmpty()) {
             mistakes.add(
@@ -318,10 +315,9 @@ final class ConfigSources {
     /** Whether a reference in the value at this place could not be expanded. */
     boolean isUnexpanded(String key, String origin) {
         return typed.mistakes.stream()
-                .anyMatch(
-                        mistake ->
-                                mistake.origin().equals(origin)
-                                        && (mistake.key().equals(key) || !origin.equals(SET)));
+                .anyMatch(mistake ->
+                        mistake.origin().equals(origin)
+                                && (mistake.key().equals(key) || !origin.equals(SET)));
     }
 
     /**
@@ -332,16 +328,14 @@ final class ConfigSources {
         Stream<Mistake> others =
                 found.stream()
                         .filter(mistake -> !isUnexpanded(mistake.key(), mistake.origin()))
-                        .filter(
-                                mistake ->
-                                        !(mistake.origin().equals(ENVIRONMENT)
-                                                && typed.variables.contains(mistake.key())))
-                        .map(
-                                mistake ->
-                                        new Mistake(
-                                                mistake.origin(),
-                                                mistake.key(),
-                                                typed.withoutSecrets(mistake.problem())));
+                        .filter(mistake ->
+                                !(mistake.origin().equals(ENVIRONMENT)
+                                        && typed.variables.contains(mistake.key())))
+                        .map(mistake ->
+                                new Mistake(
+                                        mistake.origin(),
+                                        mistake.key(),
+                                        typed.withoutSecrets(mistake.problem())));
         return Stream.concat(typed.mistakes.stream(), others)
                 .distinct()
                 .sorted(Mistake.IN_READING_ORDER)

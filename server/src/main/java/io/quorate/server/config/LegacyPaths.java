@@ -144,14 +144,13 @@ final class LegacyPaths {
         Path chosen = nodeFolder(config, node);
         return Optional.ofNullable(config.legacyFolders().get(node))
                 .filter(old -> !old.equals(chosen))
-                .map(
-                        old ->
-                                "may mean two folders with files of node %s: %s"
-                                        .formatted(
-                                                node,
-                                                howToChoose(
-                                                        chosen.resolveSibling(""),
-                                                        old.resolveSibling(""))));
+                .map(old ->
+                        "may mean two folders with files of node %s: %s"
+                                .formatted(
+                                        node,
+                                        howToChoose(
+                                                chosen.resolveSibling(""),
+                                                old.resolveSibling(""))));
     }
 
     /**
@@ -215,15 +214,10 @@ final class LegacyPaths {
         return others.values().stream()
                 .flatMap(each -> each.otherConfig(config).stream())
                 .findFirst()
-                .map(
-                        owner ->
-                                "the files of node %s in %s belong to %s, and this config has its own in %s; %s"
-                                        .formatted(
-                                                ids(others),
-                                                old,
-                                                owner,
-                                                normal,
-                                                howToChoose(normal, old)));
+                .map(owner ->
+                        "the files of node %s in %s belong to %s, and this config has its own in %s; %s"
+                                .formatted(
+                                        ids(others), old, owner, normal, howToChoose(normal, old)));
     }
 
     /**

@@ -101,10 +101,8 @@ public final class NodeConfigs {
     private static Map<String, String> withZone(Config config, NodeId self) {
         Map<String, String> values = new HashMap<>(config.values());
         config.members().stream()
-                .filter(
-                        member ->
-                                member.id().equals(self)
-                                        && config.text(ConfigSchema.ZONE).isEmpty())
+                .filter(member ->
+                        member.id().equals(self) && config.text(ConfigSchema.ZONE).isEmpty())
                 .forEach(member -> values.put(ConfigSchema.ZONE, member.zone()));
         return values;
     }

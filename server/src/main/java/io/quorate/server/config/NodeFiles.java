@@ -84,12 +84,11 @@ public final class NodeFiles {
      * since some TLS implementations accept it.
      */
     private void checkExpiry(Instant now) {
-        certificates.forEach(
-                (certificate, key) -> {
-                    if (!certificate.isAuthority() && certificate.hasExpired(now)) {
-                        mistake(key, "cannot be used: " + problem(certificate, now).orElseThrow());
-                    }
-                });
+        certificates.forEach((certificate, key) -> {
+            if (!certificate.isAuthority() && certificate.hasExpired(now)) {
+                mistake(key, "cannot be used: " + problem(certificate, now).orElseThrow());
+            }
+        });
     }
 
     private void checkClients() {

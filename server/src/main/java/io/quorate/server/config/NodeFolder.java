@@ -104,12 +104,11 @@ public final class NodeFolder {
     static Map<NodeId, Path> availableTo(Path config, Path dataDirectory) {
         Map<NodeId, Path> available = new TreeMap<>();
         allIn(dataDirectory)
-                .forEach(
-                        (node, folder) -> {
-                            if (folder.otherConfig(config).isEmpty()) {
-                                available.put(node, folder.folder);
-                            }
-                        });
+                .forEach((node, folder) -> {
+                    if (folder.otherConfig(config).isEmpty()) {
+                        available.put(node, folder.folder);
+                    }
+                });
         return available;
     }
 

@@ -36,11 +36,10 @@ public final class NodePorts {
     public static List<Mistake> mistakes(Config config, NodeId self) {
         List<Mistake> mistakes = new ArrayList<>();
         of(config, self)
-                .ifPresent(
-                        ports -> {
-                            ports.exposure(true).ifPresent(mistakes::add);
-                            mistakes.addAll(ports.collisions());
-                        });
+                .ifPresent(ports -> {
+                    ports.exposure(true).ifPresent(mistakes::add);
+                    mistakes.addAll(ports.collisions());
+                });
         return mistakes;
     }
 
@@ -73,20 +72,18 @@ public final class NodePorts {
     private Optional<Mistake> exposure(boolean ofNumericHost) {
         Optional<TransportChange> change = TransportChangeConfig.of(config.values());
         // At step 2, the main port has the settings of the second, which name the right keys.
-        return change.flatMap(
-                        to ->
-                                exposure(
-                                        secondPort(),
-                                        to.settings(),
-                                        TransportChangeConfig.prefixOf(to.transport()),
-                                        ofNumericHost))
-                .or(
-                        () ->
-                                exposure(
-                                        peerAddress(),
-                                        node.settingsOf(Part.TRANSPORT),
-                                        "transport." + node.transport() + ".",
-                                        ofNumericHost));
+        return change.flatMap(to ->
+                        exposure(
+                                secondPort(),
+                                to.settings(),
+                                TransportChangeConfig.prefixOf(to.transport()),
+                                ofNumericHost))
+                .or(() ->
+                        exposure(
+                                peerAddress(),
+                                node.settingsOf(Part.TRANSPORT),
+                                "transport." + node.transport() + ".",
+                                ofNumericHost));
     }
 
     private Optional<HostPort> secondPort() {
@@ -107,12 +104,11 @@ public final class NodePorts {
         return port.map(HostPort::host)
                 .filter(host -> !HostPort.isLoopback(host))
                 .filter(host -> host.matches("[0-9.]+|.*:.*") == ofNumericHost)
-                .map(
-                        host ->
-                                mistake(
-                                        key,
-                                        "'%s' can be reached from other machines, so the node does not listen there without TLS; set %2$stls_certificate, or %2$sinsecure = true if that is meant"
-                                                .formatted(host, prefix)));
+                .map(host ->
+                        mistake(
+                                key,
+                                "'%s' can be reached from other machines, so the node does not listen there without TLS; set %2$stls_certificate, or %2$sinsecure = true if that is meant"
+                                        .formatted(host, prefix)));
     }
 
     private List<Mistake> collisions() {
@@ -120,29 +116,25 @@ public final class NodePorts {
         peerAddress().ifPresent(address -> addresses.put(PEER_ADDRESS, address.toString()));
         addresses.put(keyOf(ConfigSchema.LISTEN, "client_address"), node.clientAddress());
         node.frontEnds()
-                .forEach(
-                        (protocol, at) ->
-                                addresses.put(
-                                        keyOf(
-                                                ClientProtocols.listenKey(protocol),
-                                                ClientProtocols.addressKey(protocol)),
-                                        at.listen()));
+                .forEach((protocol, at) ->
+                        addresses.put(
+                                keyOf(
+                                        ClientProtocols.listenKey(protocol),
+                                        ClientProtocols.addressKey(protocol)),
+                                at.listen()));
         addresses.put(keyOf(ConfigSchema.HTTP_LISTEN, "http_address"), node.httpAddress());
 
         secondPort()
-                .ifPresent(
-                        address ->
-                                addresses.put(
-                                        TransportChangeConfig.PORT_OFFSET, address.toString()));
+                .ifPresent(address ->
+                        addresses.put(TransportChangeConfig.PORT_OFFSET, address.toString()));
         Map<String, String> owners = new HashMap<>();
         List<Mistake> mistakes = new ArrayList<>();
-        addresses.forEach(
-                (key, address) -> {
-                    String owner = owners.putIfAbsent(address, key);
-                    if (owner != null && !address.endsWith(":0")) {
-                        mistakes.add(mistake(key, "'" + address + "' is taken by " + owner));
-                    }
-                });
+        addresses.forEach((key, address) -> {
+            String owner = owners.putIfAbsent(address, key);
+            if (owner != null && !address.endsWith(":0")) {
+                mistakes.add(mistake(key, "'" + address + "' is taken by " + owner));
+            }
+        });
         return mistakes;
     }
 

@@ -77,13 +77,12 @@ public final class TransportChangeConfig {
         }
         return Providers.transports()
                 .find(values.getOrDefault(TO, ""))
-                .map(
-                        to ->
-                                new TransportChange(
-                                        step,
-                                        to.name(),
-                                        given(to, values),
-                                        Integer.parseInt(values.getOrDefault(PORT_OFFSET, ""))));
+                .map(to ->
+                        new TransportChange(
+                                step,
+                                to.name(),
+                                given(to, values),
+                                Integer.parseInt(values.getOrDefault(PORT_OFFSET, ""))));
     }
 
     private static Map<String, String> given(Provider transport, Map<String, String> values) {
@@ -113,13 +112,8 @@ public final class TransportChangeConfig {
                                             given.isEmpty() ? "" : ", not '" + given + "'",
                                             String.join(", ", Providers.transports().names()))));
         }
-        return change.map(
-                        present ->
-                                problems(
-                                        present,
-                                        old,
-                                        Part.TRANSPORT.settings(old, values),
-                                        members))
+        return change.map(present ->
+                        problems(present, old, Part.TRANSPORT.settings(old, values), members))
                 .orElse(List.of());
     }
 
@@ -135,10 +129,8 @@ public final class TransportChangeConfig {
         members.stream()
                 .flatMap(member -> dual.addressProblem(member.address()).stream())
                 .findFirst()
-                .ifPresent(
-                        problem ->
-                                problems.add(
-                                        new SettingProblem("to", "cannot be used: " + problem)));
+                .ifPresent(problem ->
+                        problems.add(new SettingProblem("to", "cannot be used: " + problem)));
         return below(PREFIX, problems);
     }
 

@@ -88,9 +88,8 @@ final class TypedValues {
                             .formatted(written));
         }
         expansion.variables().entrySet().stream()
-                .filter(
-                        variable ->
-                                TypedText.isSecret(key) || TypedText.isSecret(variable.getKey()))
+                .filter(variable ->
+                        TypedText.isSecret(key) || TypedText.isSecret(variable.getKey()))
                 .filter(variable -> !variable.getValue().isBlank())
                 .forEach(variable -> secrets.put(variable.getValue().strip(), variable.getKey()));
         return expansion;
@@ -147,10 +146,9 @@ final class TypedValues {
         String value = TypedText.among(schema.wordsOf(key), setting.canonical(text));
         if (setting.problem(value).isEmpty() && schema.wordsOf(key).isEmpty()) {
             TypedText.firstUnusual(value)
-                    .map(
-                            what ->
-                                    "%s: %s has the character %s, which counts; if it was pasted by accident, type the value again"
-                                            .formatted(origin, key, what))
+                    .map(what ->
+                            "%s: %s has the character %s, which counts; if it was pasted by accident, type the value again"
+                                    .formatted(origin, key, what))
                     .ifPresent(warnings::add);
         }
         return value;

@@ -51,9 +51,8 @@ final class CredentialReport implements StatusPart {
         Instant now = Instant.now();
         return tls.certificates().stream()
                 .filter(certificate -> certificate.isAuthority() == isAuthority)
-                .mapToDouble(
-                        certificate ->
-                                (double) Duration.between(now, certificate.notAfter()).toSeconds())
+                .mapToDouble(certificate ->
+                        (double) Duration.between(now, certificate.notAfter()).toSeconds())
                 .min()
                 .orElse(Double.NaN);
     }
@@ -65,10 +64,9 @@ final class CredentialReport implements StatusPart {
                 .forEach(concern -> StatusNotes.concern(status, concern));
         credentials
                 .tokenProblem()
-                .map(
-                        why ->
-                                CredentialConcerns.refused(
-                                        self, ConcernKind.NODE_TOKEN.word(), "token", why))
+                .map(why ->
+                        CredentialConcerns.refused(
+                                self, ConcernKind.NODE_TOKEN.word(), "token", why))
                 .ifPresent(concern -> StatusNotes.concern(status, concern));
     }
 }

@@ -47,12 +47,11 @@ public final class NodeCredentials implements NodeService {
         this.token =
                 config.clients()
                         .nodeToken()
-                        .map(
-                                file ->
-                                        new Reloadable<>(
-                                                List.of(file),
-                                                () -> KvToken.read(file),
-                                                previous -> nextToken(file, previous)));
+                        .map(file ->
+                                new Reloadable<>(
+                                        List.of(file),
+                                        () -> KvToken.read(file),
+                                        previous -> nextToken(file, previous)));
     }
 
     /**
@@ -127,21 +126,18 @@ public final class NodeCredentials implements NodeService {
     public Optional<WriteObstacle> certificateProblem() {
         return config.clients()
                 .tls()
-                .filter(
-                        files ->
-                                files.trust().isPresent()
-                                        && tls.orElseThrow().get().lacksClientAuth())
+                .filter(files ->
+                        files.trust().isPresent() && tls.orElseThrow().get().lacksClientAuth())
                 .flatMap(KvTls::certificate)
-                .map(
-                        file ->
-                                new WriteObstacle(
-                                        WriteObstacle.Kind.FORWARDING,
-                                        "node "
-                                                + config.self()
-                                                + " cannot call the client ports of other nodes, as to add one, since its certificate "
-                                                + file
-                                                + " lacks the extended key usage clientAuth",
-                                        "replace it with one for serverAuth and clientAuth; a running node reloads it"));
+                .map(file ->
+                        new WriteObstacle(
+                                WriteObstacle.Kind.FORWARDING,
+                                "node "
+                                        + config.self()
+                                        + " cannot call the client ports of other nodes, as to add one, since its certificate "
+                                        + file
+                                        + " lacks the extended key usage clientAuth",
+                                "replace it with one for serverAuth and clientAuth; a running node reloads it"));
     }
 
     TlsStatus tlsStatus() {

@@ -51,13 +51,9 @@ public interface Form {
         if (keys.has("cluster.initial_members") || keys.has("node.internal_addr")) {
             // This is the InitialMembers dialect with short table names. Rename them to the long
             // names.
-            SHORTER.forEach(
-                    (table, names) ->
-                            names.forEach(
-                                    name ->
-                                            keys.rename(
-                                                    table + "." + name,
-                                                    table + "_config." + name)));
+            SHORTER.forEach((table, names) ->
+                    names.forEach(
+                            name -> keys.rename(table + "." + name, table + "_config." + name)));
         }
         for (Form form :
                 List.of(new NumberedReplicas(), new ReplicaEndpoints(), new InitialMembers())) {

@@ -51,11 +51,10 @@ final class InitialMembers implements Form {
         keys.take(FACTOR).ifPresent(factor -> check(factor, places.size(), into));
         keys.takeWord("cluster_config.bootstrap")
                 .filter(given -> given.text().equals("false"))
-                .ifPresent(
-                        given ->
-                                into.remark(
-                                        "a node joins a running cluster once 'quorate cluster add'"
-                                                + " has named it there"));
+                .ifPresent(given ->
+                        into.remark(
+                                "a node joins a running cluster once 'quorate cluster add'"
+                                        + " has named it there"));
     }
 
     private static void bind(Given internal, Optional<Given> own, Translation into) {

@@ -40,16 +40,15 @@ final class NumberedReplicas implements Form {
                 (replica, number) -> member(keys, replica, number, into).ifPresent(peerPorts::add));
         keys.take(CLUSTER + ".size")
                 .filter(size -> !size.text().equals(Integer.toString(numbers.size())))
-                .ifPresent(
-                        size ->
-                                into.problem(
-                                        CLUSTER + ".size",
-                                        size,
-                                        "is "
-                                                + size.text()
-                                                + ", but there are "
-                                                + numbers.size()
-                                                + " replicas"));
+                .ifPresent(size ->
+                        into.problem(
+                                CLUSTER + ".size",
+                                size,
+                                "is "
+                                        + size.text()
+                                        + ", but there are "
+                                        + numbers.size()
+                                        + " replicas"));
         transport(keys, into);
         keys.take("consensus.network.bind_address")
                 .ifPresent(address -> bind(address, peerPorts, into));
@@ -87,17 +86,16 @@ final class NumberedReplicas implements Form {
 
     private static void transport(GivenKeys keys, Translation into) {
         keys.takeWord("consensus.transport_type")
-                .ifPresent(
-                        type -> {
-                            boolean isMemory = type.text().equals("memory");
-                            boolean isNamed = !isMemory && !type.text().equals("tcp");
-                            into.set("consensus.transport", isNamed ? type : type.with("grpc"));
-                            if (isMemory) {
-                                into.remark(
-                                        "nodes in processes of their own share no memory, so they"
-                                                + " talk over TCP");
-                            }
-                        });
+                .ifPresent(type -> {
+                    boolean isMemory = type.text().equals("memory");
+                    boolean isNamed = !isMemory && !type.text().equals("tcp");
+                    into.set("consensus.transport", isNamed ? type : type.with("grpc"));
+                    if (isMemory) {
+                        into.remark(
+                                "nodes in processes of their own share no memory, so they"
+                                        + " talk over TCP");
+                    }
+                });
     }
 
     /**

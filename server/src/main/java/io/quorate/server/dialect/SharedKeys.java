@@ -73,31 +73,27 @@ final class SharedKeys {
     private static void readTimes(GivenKeys keys, String engine, Translation into) {
         String prefix = "consensus." + engine + ".";
         keys.take("consensus.heartbeat_interval_ms")
-                .ifPresent(
-                        time ->
-                                into.set(
-                                        prefix + "heartbeat_interval",
-                                        time.with(time.text() + "ms")));
+                .ifPresent(time ->
+                        into.set(prefix + "heartbeat_interval", time.with(time.text() + "ms")));
         keys.take("consensus.election_timeout_ms")
-                .ifPresent(
-                        time -> {
-                            if (!time.text().matches("\\d{1,9}")) {
-                                into.remark(
-                                        time.origin()
-                                                + ": consensus.election_timeout_ms has no effect: write a whole number, not '"
-                                                + time.text()
-                                                + "'");
-                                return;
-                            }
-                            Given least = time.with(time.text() + "ms");
-                            if (engine.equals("paxos")) {
-                                into.set(prefix + "election_timeout", least);
-                                return;
-                            }
-                            long twice = 2 * Long.parseLong(time.text());
-                            into.set(prefix + "election_timeout_min", least);
-                            into.set(prefix + "election_timeout_max", time.with(twice + "ms"));
-                        });
+                .ifPresent(time -> {
+                    if (!time.text().matches("\\d{1,9}")) {
+                        into.remark(
+                                time.origin()
+                                        + ": consensus.election_timeout_ms has no effect: write a whole number, not '"
+                                        + time.text()
+                                        + "'");
+                        return;
+                    }
+                    Given least = time.with(time.text() + "ms");
+                    if (engine.equals("paxos")) {
+                        into.set(prefix + "election_timeout", least);
+                        return;
+                    }
+                    long twice = 2 * Long.parseLong(time.text());
+                    into.set(prefix + "election_timeout_min", least);
+                    into.set(prefix + "election_timeout_max", time.with(twice + "ms"));
+                });
     }
 
     /**

@@ -75,16 +75,14 @@ public final class Translation {
             return;
         }
         Optional.ofNullable(values.get("server.listen"))
-                .ifPresent(
-                        listen -> {
-                            set("server." + protocol + "_listen", listen);
-                            set("server.listen", withDerivedPorts(List.of(listen)).get(0));
-                        });
+                .ifPresent(listen -> {
+                    set("server." + protocol + "_listen", listen);
+                    set("server.listen", withDerivedPorts(List.of(listen)).get(0));
+                });
         List<Given> served =
                 members.stream()
-                        .flatMap(
-                                member ->
-                                        Optional.ofNullable(member.get("client_address")).stream())
+                        .flatMap(member ->
+                                Optional.ofNullable(member.get("client_address")).stream())
                         .toList();
         if (served.size() == members.size()) {
             List<Given> derived = withDerivedPorts(served);
@@ -99,11 +97,10 @@ public final class Translation {
         List<HostPort> known = new ArrayList<>();
         addresses.forEach(at -> HostPort.findLenient(at.text()).ifPresent(known::add));
         List<HostPort> peers = new ArrayList<>();
-        members.forEach(
-                member ->
-                        Optional.ofNullable(member.get("address"))
-                                .flatMap(at -> HostPort.findLenient(at.text()))
-                                .ifPresent(peers::add));
+        members.forEach(member ->
+                Optional.ofNullable(member.get("address"))
+                        .flatMap(at -> HostPort.findLenient(at.text()))
+                        .ifPresent(peers::add));
         List<HostPort> free = new FreePorts(known, peers).next().orElse(null);
         if (free == null) {
             problem("the file", addresses.get(0), FreePorts.NONE);

@@ -50,11 +50,10 @@ public final class DivergenceMonitor implements NodeService, StatusPart {
     private void compare() {
         if (!found.isDone()) {
             check.run()
-                    .ifPresent(
-                            divergence -> {
-                                database.refuse(divergence);
-                                found.complete(divergence);
-                            });
+                    .ifPresent(divergence -> {
+                        database.refuse(divergence);
+                        found.complete(divergence);
+                    });
         }
     }
 
@@ -71,20 +70,18 @@ public final class DivergenceMonitor implements NodeService, StatusPart {
     @Override
     public void addTo(StatusReply.Builder status) {
         check.splitSince()
-                .ifPresent(
-                        position ->
-                                StatusPart.concern(
-                                        status,
-                                        ConcernKind.STATES_DIFFER,
-                                        "the states of the replicas differ since position "
-                                                + position
-                                                + ", and no majority agrees",
-                                        "compare them, and rebuild the wrong ones",
-                                        "quorate cluster digest"));
+                .ifPresent(position ->
+                        StatusPart.concern(
+                                status,
+                                ConcernKind.STATES_DIFFER,
+                                "the states of the replicas differ since position "
+                                        + position
+                                        + ", and no majority agrees",
+                                "compare them, and rebuild the wrong ones",
+                                "quorate cluster digest"));
         divergence()
-                .ifPresent(
-                        error ->
-                                status.setHealth(NodeHealth.DIVERGED.word())
-                                        .setExplanation(error.message()));
+                .ifPresent(error ->
+                        status.setHealth(NodeHealth.DIVERGED.word())
+                                .setExplanation(error.message()));
     }
 }

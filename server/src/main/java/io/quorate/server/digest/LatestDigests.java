@@ -110,9 +110,7 @@ public final class LatestDigests implements NodeInfoPart {
 
     @Override
     public void addTo(NodeInfo.Builder info) {
-        recent().forEach(
-                        (position, digest) ->
-                                info.putDigests(
-                                        position, ByteString.copyFrom(digest.asByteBuffer())));
+        recent().forEach((position, digest) ->
+                info.putDigests(position, ByteString.copyFrom(digest.asByteBuffer())));
     }
 }

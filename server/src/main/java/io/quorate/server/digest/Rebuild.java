@@ -203,12 +203,11 @@ public final class Rebuild {
             long received = position().orElse(0L);
             // During a change of engine, the snapshot request below does nothing. So also listen
             // for the snapshot that the next engine takes.
-            engine.addListener(
-                    event -> {
-                        if (event.kind() == EngineEvent.Kind.SNAPSHOT_TAKEN) {
-                            doneIf(event.position() >= received, files);
-                        }
-                    });
+            engine.addListener(event -> {
+                if (event.kind() == EngineEvent.Kind.SNAPSHOT_TAKEN) {
+                    doneIf(event.position() >= received, files);
+                }
+            });
             // A snapshot at the received position may be the one of the old state.
             rebuilt.onCaughtUp(
                     () -> engine.snapshot().thenAccept(taken -> doneIf(taken > received, files)));

@@ -251,16 +251,15 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
         transfer =
                 engine.transferLeadership(successor)
                         .toCompletableFuture()
-                        .whenComplete(
-                                (done, failure) -> {
-                                    if (failure != null) {
-                                        unwilling.add(successor);
-                                        LOG.warn(
-                                                "node {} could not let node {} lead: {}",
-                                                self,
-                                                successor,
-                                                failure.getMessage());
-                                    }
-                                });
+                        .whenComplete((done, failure) -> {
+                            if (failure != null) {
+                                unwilling.add(successor);
+                                LOG.warn(
+                                        "node {} could not let node {} lead: {}",
+                                        self,
+                                        successor,
+                                        failure.getMessage());
+                            }
+                        });
     }
 }

@@ -91,11 +91,10 @@ final class HistoryFlush {
         }
         long leaving = Math.max(1, STEP_BYTES * now.versions() / Math.max(1, now.bytes()));
         return propose(Math.min(BATCH_MAX, now.versionsUntilFirstLeaves() - 1 + leaving))
-                .thenApply(
-                        done ->
-                                STEP_MILLIS
-                                        * Math.max(0, now.bytes() - history.get().bytes())
-                                        / STEP_BYTES);
+                .thenApply(done ->
+                        STEP_MILLIS
+                                * Math.max(0, now.bytes() - history.get().bytes())
+                                / STEP_BYTES);
     }
 
     private CompletionStage<Void> propose(long count) {

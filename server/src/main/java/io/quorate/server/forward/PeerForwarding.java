@@ -217,23 +217,21 @@ public final class PeerForwarding implements NodeService {
                         encode((byte) name.length(), name, request),
                         timeoutNanos,
                         isObsolete)
-                .handle(
-                        (answer, failure) -> {
-                            if (failure instanceof NoAnswer silence) {
-                                throw KvFailure.silence(
-                                        KvErrorCode.UNAVAILABLE,
-                                        String.valueOf(silence.getMessage()),
-                                        silence.wasSent());
-                            }
-                            if (failure != null) {
-                                throw FAILURES.of(failure);
-                            }
-                            if (answer.get(0) == FAILURE) {
-                                throw KvFailure.answer(
-                                        parse(ErrorDetail.getDefaultInstance(), answer, 1));
-                            }
-                            return parse(type, answer, 1);
-                        });
+                .handle((answer, failure) -> {
+                    if (failure instanceof NoAnswer silence) {
+                        throw KvFailure.silence(
+                                KvErrorCode.UNAVAILABLE,
+                                String.valueOf(silence.getMessage()),
+                                silence.wasSent());
+                    }
+                    if (failure != null) {
+                        throw FAILURES.of(failure);
+                    }
+                    if (answer.get(0) == FAILURE) {
+                        throw KvFailure.answer(parse(ErrorDetail.getDefaultInstance(), answer, 1));
+                    }
+                    return parse(type, answer, 1);
+                });
     }
 
     CompletionStage<Bytes> answer(Bytes request) {

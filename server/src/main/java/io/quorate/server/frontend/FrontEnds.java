@@ -92,13 +92,12 @@ public final class FrontEnds implements NodeService {
         group.peerForwarding()
                 .serve(new PeerForwarding.Services(path.local(), path.batches(), path.dryRuns()));
         config.frontEnds()
-                .forEach(
-                        (protocol, configured) ->
-                                open(
-                                        protocol,
-                                        configured.listen(),
-                                        paths.create(addressesOf(protocol)),
-                                        Optional.empty()));
+                .forEach((protocol, configured) ->
+                        open(
+                                protocol,
+                                configured.listen(),
+                                paths.create(addressesOf(protocol)),
+                                Optional.empty()));
         // Last, so that a node that answers here has opened the ports of its other protocols.
         open(
                 ClientProtocols.MAIN,

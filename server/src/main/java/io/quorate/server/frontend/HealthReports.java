@@ -57,14 +57,13 @@ public final class HealthReports {
     }
 
     void start() {
-        engine.addListener(
-                event -> {
-                    switch (event.kind()) {
-                        case STARTED, LEADER_CHANGED, MEMBERSHIP_CHANGED, FAILED, CLOSED ->
-                                scheduler.after(0, this::update);
-                        default -> {}
-                    }
-                });
+        engine.addListener(event -> {
+            switch (event.kind()) {
+                case STARTED, LEADER_CHANGED, MEMBERSHIP_CHANGED, FAILED, CLOSED ->
+                        scheduler.after(0, this::update);
+                default -> {}
+            }
+        });
         if (isNodeWide) {
             scheduler.every(PERIOD_MILLIS, this::update);
         }

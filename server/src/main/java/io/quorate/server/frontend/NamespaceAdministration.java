@@ -30,15 +30,14 @@ record NamespaceAdministration(KvService calls, MemberAddresses addresses) imple
                             false));
         }
         return calls.call(method, request)
-                .handle(
-                        (reply, failure) -> {
-                            if (failure != null) {
-                                throw withAddress(KvFailure.of(failure));
-                            }
-                            return reply instanceof MembersReply members
-                                    ? (A) withAddresses(members)
-                                    : reply;
-                        });
+                .handle((reply, failure) -> {
+                    if (failure != null) {
+                        throw withAddress(KvFailure.of(failure));
+                    }
+                    return reply instanceof MembersReply members
+                            ? (A) withAddresses(members)
+                            : reply;
+                });
     }
 
     private MembersReply withAddresses(MembersReply members) {

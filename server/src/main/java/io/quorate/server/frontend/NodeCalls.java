@@ -84,16 +84,14 @@ public final class NodeCalls {
 
     private CompletionStage<StatusReply> digest(long position) {
         return digests.at(position)
-                .thenCompose(
-                        requested -> {
-                            if (requested.isPresent()) {
-                                return CompletableFuture.completedStage(
-                                        digestFields(position, requested.get(), true));
-                            }
-                            return digests.ofPresent()
-                                    .thenApply(
-                                            now -> digestFields(now.position(), now.hash(), false));
-                        });
+                .thenCompose(requested -> {
+                    if (requested.isPresent()) {
+                        return CompletableFuture.completedStage(
+                                digestFields(position, requested.get(), true));
+                    }
+                    return digests.ofPresent()
+                            .thenApply(now -> digestFields(now.position(), now.hash(), false));
+                });
     }
 
     private static StatusReply digestFields(long position, Bytes hash, boolean isOfSnapshot) {
@@ -121,11 +119,10 @@ public final class NodeCalls {
     private DigestsReply digests() {
         DigestsReply.Builder reply = DigestsReply.newBuilder();
         digests.recent()
-                .forEach(
-                        (position, digest) ->
-                                reply.addDigestsBuilder()
-                                        .setPosition(position)
-                                        .setDigest(ByteString.copyFrom(digest.asByteBuffer())));
+                .forEach((position, digest) ->
+                        reply.addDigestsBuilder()
+                                .setPosition(position)
+                                .setDigest(ByteString.copyFrom(digest.asByteBuffer())));
         return reply.build();
     }
 

@@ -23,14 +23,13 @@ record OwnAddresses(NodeConfig config, OpenPorts ports) {
         Map<String, String> addresses = new HashMap<>();
 
         config.frontEnds()
-                .forEach(
-                        (protocol, given) ->
-                                addresses.put(
-                                        protocol,
-                                        self.map(given::of)
-                                                .flatMap(this::configured)
-                                                .or(() -> listening(protocol, self))
-                                                .orElse("")));
+                .forEach((protocol, given) ->
+                        addresses.put(
+                                protocol,
+                                self.map(given::of)
+                                        .flatMap(this::configured)
+                                        .or(() -> listening(protocol, self))
+                                        .orElse("")));
         return addresses;
     }
 
@@ -56,11 +55,10 @@ record OwnAddresses(NodeConfig config, OpenPorts ports) {
                         .isPresent();
         return ports.clientAddress(protocol)
                 .map(ports::advertised)
-                .filter(
-                        address ->
-                                !hasRemotePeers
-                                        || HostPort.findLenient(address)
-                                                .filter(at -> HostPort.isLoopback(at.host()))
-                                                .isEmpty());
+                .filter(address ->
+                        !hasRemotePeers
+                                || HostPort.findLenient(address)
+                                        .filter(at -> HostPort.isLoopback(at.host()))
+                                        .isEmpty());
     }
 }

@@ -149,10 +149,9 @@ public final class PortSharer implements FrontEndOpener, NodeService {
     private static boolean isAloneByMistake(Namespace entry, Membership members) {
         return members.voters().size() == 1
                 && entry.getNodesList().stream()
-                        .anyMatch(
-                                node ->
-                                        !entry.getJoiningList().contains(node)
-                                                && !members.voters().contains(NodeId.of(node)));
+                        .anyMatch(node ->
+                                !entry.getJoiningList().contains(node)
+                                        && !members.voters().contains(NodeId.of(node)));
     }
 
     private long switchClients() {

@@ -43,12 +43,11 @@ final class WriteAdmission {
                         (reply, failure) ->
                                 failure == null || wasApplied(KvFailure.of(failure).detail()));
         group.engine()
-                .addListener(
-                        event -> {
-                            if (event.kind() == EngineEvent.Kind.LEADER_CHANGED) {
-                                queue.onLeaderChanged();
-                            }
-                        });
+                .addListener(event -> {
+                    if (event.kind() == EngineEvent.Kind.LEADER_CHANGED) {
+                        queue.onLeaderChanged();
+                    }
+                });
     }
 
     private static boolean wasApplied(ErrorDetail why) {
@@ -82,11 +81,10 @@ final class WriteAdmission {
 
     private CompletionStage<WriteReply> admit(WriteRequest write, KvService service) {
         return queue.pass(write.getSerializedSize(), () -> service.call(KvMethod.WRITE, write))
-                .exceptionallyCompose(
-                        failure ->
-                                CompletableFuture.failedStage(
-                                        FutureFailure.of(failure) instanceof ConsensusException
-                                                ? REFUSALS.of(failure)
-                                                : failure));
+                .exceptionallyCompose(failure ->
+                        CompletableFuture.failedStage(
+                                FutureFailure.of(failure) instanceof ConsensusException
+                                        ? REFUSALS.of(failure)
+                                        : failure));
     }
 }

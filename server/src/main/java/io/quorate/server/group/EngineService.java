@@ -53,12 +53,11 @@ public final class EngineService implements NodeService {
     @Override
     public void start() {
         engine.addListener(new EventLog());
-        engine.addListener(
-                event -> {
-                    if (event.kind() == EngineEvent.Kind.FAILED) {
-                        failed(event);
-                    }
-                });
+        engine.addListener(event -> {
+            if (event.kind() == EngineEvent.Kind.FAILED) {
+                failed(event);
+            }
+        });
         group.start().run();
         if (group.group().isPresent()) {
             rebuild.finishWith(machine, engine, group.snapshots(), scheduler::blocking);

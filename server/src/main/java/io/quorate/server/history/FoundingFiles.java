@@ -78,12 +78,11 @@ public record FoundingFiles(NodeConfig config) {
     /** Says why the marker holds the node back, as the end of a clause; empty if it does not. */
     String markerClause() {
         return marker().map(", although %s says that the cluster was bootstrapped"::formatted)
-                .or(
-                        () ->
-                                unwritableMarker()
-                                        .map(
-                                                ", since it cannot write %s (cluster.founded_file), and so cannot tell whether the cluster is new"
-                                                        ::formatted))
+                .or(() ->
+                        unwritableMarker()
+                                .map(
+                                        ", since it cannot write %s (cluster.founded_file), and so cannot tell whether the cluster is new"
+                                                ::formatted))
                 .orElse("");
     }
 

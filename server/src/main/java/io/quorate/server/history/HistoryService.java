@@ -109,11 +109,10 @@ final class HistoryService implements NodeService, StatusPart {
                     advice.command);
         }
         gate.transportChange()
-                .ifPresent(
-                        change -> {
-                            StatusNotes.transportChange(status, change);
-                            StatusNotes.concern(status, change.concern());
-                        });
+                .ifPresent(change -> {
+                    StatusNotes.transportChange(status, change);
+                    StatusNotes.concern(status, change.concern());
+                });
     }
 
     private record Advice(ConcernKind kind, String remedy, String command) {}

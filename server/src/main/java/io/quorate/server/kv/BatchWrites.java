@@ -189,22 +189,20 @@ public final class BatchWrites {
         SessionCall call = CommandConversion.session(request).orElseThrow();
         KvFailure behind = KvFailure.answer(REPLY_LOST.toBuilder().setRecorded(false).build());
         return replica.readVersion(ReadMode.LINEARIZABLE)
-                .handle(
-                        (version, unread) ->
-                                replica.recentReply(call)
-                                        .map(DatabaseService::reply)
-                                        .orElseThrow(() -> unread == null ? failure : behind));
+                .handle((version, unread) ->
+                        replica.recentReply(call)
+                                .map(DatabaseService::reply)
+                                .orElseThrow(() -> unread == null ? failure : behind));
     }
 
     private CompletionStage<?> propose(List<Write> writes) {
         return CompletableFuture.completedFuture(writes)
                 .thenCompose(this::merge)
-                .whenComplete(
-                        (done, failure) -> {
-                            if (failure != null) {
-                                writes.forEach(write -> write.complete(null, failure));
-                            }
-                        });
+                .whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        writes.forEach(write -> write.complete(null, failure));
+                    }
+                });
     }
 
     private CompletionStage<Void> merge(List<Write> writes) {

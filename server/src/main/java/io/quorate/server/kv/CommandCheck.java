@@ -65,11 +65,10 @@ public final class CommandCheck {
         }
         return unableToReceive
                 .apply(payloadBytes)
-                .map(
-                        member ->
-                                new KvError.Invalid(
-                                        "a command of %d bytes is too large for node %s, which runs an older release; upgrade it first"
-                                                .formatted(commandBytes, member)));
+                .map(member ->
+                        new KvError.Invalid(
+                                "a command of %d bytes is too large for node %s, which runs an older release; upgrade it first"
+                                        .formatted(commandBytes, member)));
     }
 
     private static void require(Optional<KvError> problem) {

@@ -158,9 +158,8 @@ public final class DatabaseService {
     }
 
     private static GetReply found(Optional<Bytes> value) {
-        return value.map(
-                        bytes ->
-                                GetReply.newBuilder().setFound(true).setValue(proto(bytes)).build())
+        return value.map(bytes ->
+                        GetReply.newBuilder().setFound(true).setValue(proto(bytes)).build())
                 .orElseGet(GetReply::getDefaultInstance);
     }
 

@@ -141,16 +141,13 @@ final class ExpiryReads {
     private <T> CompletionStage<T> read(
             ReadMode mode, Reader<T> reader, LongSupplier clock, LongFunction<T> query) {
         return reader.read(mode, () -> query.apply(clock.getAsLong()))
-                .exceptionallyCompose(
-                        failure -> {
-                            if (!(FutureFailure.of(failure) instanceof OverdueException overdue)) {
-                                return CompletableFuture.failedStage(failure);
-                            }
-                            return awaitTimeTick(mode, overdue)
-                                    .thenCompose(
-                                            settled ->
-                                                    reader.read(mode, () -> query.apply(NO_CLOCK)));
-                        });
+                .exceptionallyCompose(failure -> {
+                    if (!(FutureFailure.of(failure) instanceof OverdueException overdue)) {
+                        return CompletableFuture.failedStage(failure);
+                    }
+                    return awaitTimeTick(mode, overdue)
+                            .thenCompose(settled -> reader.read(mode, () -> query.apply(NO_CLOCK)));
+                });
     }
 
     /**
@@ -170,11 +167,10 @@ final class ExpiryReads {
         scheduler.after(TIMEOUT_MILLIS, () -> timeOut(number));
         check(waiter);
         return waiter.settled()
-                .whenComplete(
-                        (settled, never) -> {
-                            waiters.remove(number);
-                            stalled = settled ? null : overdue;
-                        });
+                .whenComplete((settled, never) -> {
+                    waiters.remove(number);
+                    stalled = settled ? null : overdue;
+                });
     }
 
     private void timeOut(long number) {

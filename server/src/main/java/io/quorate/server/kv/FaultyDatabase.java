@@ -97,12 +97,11 @@ public final class FaultyDatabase implements KvDatabase {
             return CompletableFuture.failedStage(failure(fault.get()));
         }
         return write.get()
-                .thenApply(
-                        done -> {
-                            throw new OutcomeUnknownException(
-                                    "a simulated loss of the answer of version "
-                                            + version.applyAsLong(done));
-                        });
+                .thenApply(done -> {
+                    throw new OutcomeUnknownException(
+                            "a simulated loss of the answer of version "
+                                    + version.applyAsLong(done));
+                });
     }
 
     private static RuntimeException failure(Fault.Kind kind) {

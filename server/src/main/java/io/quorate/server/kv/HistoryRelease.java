@@ -71,10 +71,9 @@ public final class HistoryRelease implements NodeService {
         }
         int needed = 1 + (left - 1) / VersionedStore.DELETED_PER_COMMAND;
         return CompletableFuture.allOf(
-                        Stream.generate(
-                                        () ->
-                                                database.execute(NO_OP, Optional.empty())
-                                                        .toCompletableFuture())
+                        Stream.generate(() ->
+                                        database.execute(NO_OP, Optional.empty())
+                                                .toCompletableFuture())
                                 .limit(Math.min(BATCH_MAX, needed))
                                 .toArray(CompletableFuture[]::new))
                 .thenApply(done -> 0L);

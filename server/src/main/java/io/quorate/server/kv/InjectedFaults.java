@@ -38,10 +38,8 @@ final class InjectedFaults {
     }
 
     synchronized void set(Fault fault) {
-        active.removeIf(
-                earlier ->
-                        earlier.fault().kind() == fault.kind()
-                                && earlier.fault().on().equals(fault.on()));
+        active.removeIf(earlier ->
+                earlier.fault().kind() == fault.kind() && earlier.fault().on().equals(fault.on()));
         if (fault.probability() > 0 && !fault.duration().isZero()) {
             active.add(new Active(fault, nanoTime.getAsLong()));
         }

@@ -18,11 +18,8 @@ final class LeaderLookup {
         this.engine = engine;
         // A standalone engine leads from the start, and sends no event for that.
         this.leads = engine.status().leading();
-        engine.addListener(
-                event ->
-                        leads =
-                                event.leader().isPresent()
-                                        && event.leader().get().equals(event.node()));
+        engine.addListener(event ->
+                leads = event.leader().isPresent() && event.leader().get().equals(event.node()));
     }
 
     /** The leader, if it is known and is not this node. */

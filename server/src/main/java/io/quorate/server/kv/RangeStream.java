@@ -104,14 +104,13 @@ final class RangeStream implements KvStream {
             read(version.getAsLong());
         } else {
             database.readVersion(mode)
-                    .whenComplete(
-                            (now, failure) -> {
-                                if (failure == null) {
-                                    begin(now);
-                                } else {
-                                    fail(failure);
-                                }
-                            });
+                    .whenComplete((now, failure) -> {
+                        if (failure == null) {
+                            begin(now);
+                        } else {
+                            fail(failure);
+                        }
+                    });
         }
     }
 
@@ -149,14 +148,13 @@ final class RangeStream implements KvStream {
             fail(e);
             return;
         }
-        result.whenComplete(
-                (read, failure) -> {
-                    if (failure != null && source != null) {
-                        readWithoutHold();
-                    } else {
-                        send(at, read, failure);
-                    }
-                });
+        result.whenComplete((read, failure) -> {
+            if (failure != null && source != null) {
+                readWithoutHold();
+            } else {
+                send(at, read, failure);
+            }
+        });
     }
 
     /**

@@ -159,12 +159,11 @@ public final class ReplicatedDatabase implements KvDatabase {
             return CompletableFuture.failedStage(e);
         }
         return proposeIfAdmitted(command, encoded)
-                .thenApply(
-                        result -> {
-                            KvOutcome outcome = outcome(result);
-                            return answer.apply(
-                                    session.isPresent() ? Outcomes.inSession(outcome) : outcome);
-                        });
+                .thenApply(result -> {
+                    KvOutcome outcome = outcome(result);
+                    return answer.apply(
+                            session.isPresent() ? Outcomes.inSession(outcome) : outcome);
+                });
     }
 
     private CompletionStage<ProposalResult> proposeIfAdmitted(KvCommand command, Bytes encoded) {
@@ -234,11 +233,10 @@ public final class ReplicatedDatabase implements KvDatabase {
         ConsensusError error = refusal;
         return error == null
                 ? read.get()
-                        .thenApply(
-                                answer -> {
-                                    requireServing();
-                                    return answer;
-                                })
+                        .thenApply(answer -> {
+                            requireServing();
+                            return answer;
+                        })
                 : CompletableFuture.failedStage(error.asException());
     }
 

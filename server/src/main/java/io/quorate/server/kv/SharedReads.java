@@ -104,14 +104,13 @@ final class SharedReads {
             requested += batch.size();
         }
         requestReadIndex()
-                .whenComplete(
-                        (readIndex, failure) -> {
-                            synchronized (this) {
-                                requested -= batch.size();
-                            }
-                            requestForWaiting();
-                            answer(batch, readIndex, failure);
-                        });
+                .whenComplete((readIndex, failure) -> {
+                    synchronized (this) {
+                        requested -= batch.size();
+                    }
+                    requestForWaiting();
+                    answer(batch, readIndex, failure);
+                });
     }
 
     private CompletionStage<ReadResult> requestReadIndex() {
@@ -137,12 +136,11 @@ final class SharedReads {
     private static void end(
             Queue<Read<?>> batch, ReadResult readIndex, @Nullable Throwable failure) {
         while (!batch.isEmpty()) {
-            Burst.run(
-                    () -> {
-                        for (int i = 0; i < BURST_MAX && !batch.isEmpty(); i++) {
-                            batch.remove().end(readIndex, failure);
-                        }
-                    });
+            Burst.run(() -> {
+                for (int i = 0; i < BURST_MAX && !batch.isEmpty(); i++) {
+                    batch.remove().end(readIndex, failure);
+                }
+            });
         }
     }
 

@@ -52,10 +52,8 @@ public final class OldPeers {
         this.history = history;
         this.members =
                 members.stream()
-                        .filter(
-                                each ->
-                                        !each.id().equals(config.self())
-                                                && !each.clientAddress().isEmpty())
+                        .filter(each ->
+                                !each.id().equals(config.self()) && !each.clientAddress().isEmpty())
                         .toList();
         this.own = config.clients().asClient().withHistory(history);
     }

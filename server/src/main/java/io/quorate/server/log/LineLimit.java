@@ -110,17 +110,16 @@ final class LineLimit {
         List<LeftOut> drained = new ArrayList<>();
         for (Map.Entry<String, Map<Kind, Window>> logger : windows.entrySet()) {
             logger.getValue()
-                    .forEach(
-                            (kind, window) -> {
-                                if (isDue.test(window) && window.leftOut > 0) {
-                                    drained.add(
-                                            new LeftOut(
-                                                    logger.getKey(),
-                                                    kind.level(),
-                                                    kind.text(),
-                                                    window.leftOut));
-                                }
-                            });
+                    .forEach((kind, window) -> {
+                        if (isDue.test(window) && window.leftOut > 0) {
+                            drained.add(
+                                    new LeftOut(
+                                            logger.getKey(),
+                                            kind.level(),
+                                            kind.text(),
+                                            window.leftOut));
+                        }
+                    });
             logger.getValue().values().removeIf(isDue);
         }
         return drained;

@@ -41,13 +41,12 @@ public record MeteredCalls(
             KvMethod<Q, A> method, Q request) {
         long startNanos = meter.nanoTime();
         return target.call(method, request)
-                .whenComplete(
-                        (reply, failure) ->
-                                record(
-                                        method,
-                                        new NativeRequest(sender, request, reply),
-                                        outcome(method, forwards, failure),
-                                        startNanos));
+                .whenComplete((reply, failure) ->
+                        record(
+                                method,
+                                new NativeRequest(sender, request, reply),
+                                outcome(method, forwards, failure),
+                                startNanos));
     }
 
     private static RequestOutcome outcome(

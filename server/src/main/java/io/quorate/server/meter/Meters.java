@@ -115,12 +115,11 @@ public final class Meters implements NodeService {
 
     private NodeMetrics readMetrics() {
         Distribution failed =
-                times(
-                        (kind, outcome) ->
-                                kind == RequestKind.WRITE
-                                        && (outcome == RequestOutcome.REFUSED
-                                                || outcome == RequestOutcome.UNKNOWN
-                                                || outcome == RequestOutcome.FAILED));
+                times((kind, outcome) ->
+                        kind == RequestKind.WRITE
+                                && (outcome == RequestOutcome.REFUSED
+                                        || outcome == RequestOutcome.UNKNOWN
+                                        || outcome == RequestOutcome.FAILED));
         return new NodeMetrics(
                 samples.map(Supplier::get).orElse(List.of()),
                 logSyncs(),

@@ -52,12 +52,11 @@ record NativeKeys(VersionedStore store, Executor readers) implements StoredKeys 
         List<KvEntry> entries = range.entries();
         return new Page(
                 entries.stream()
-                        .map(
-                                entry ->
-                                        new Size(
-                                                NativeRequest.keyName(family, entry.key()),
-                                                (long) entry.key().size() + entry.value().size(),
-                                                ""))
+                        .map(entry ->
+                                new Size(
+                                        NativeRequest.keyName(family, entry.key()),
+                                        (long) entry.key().size() + entry.value().size(),
+                                        ""))
                         .toList(),
                 range.hasMore()
                         ? Optional.of(

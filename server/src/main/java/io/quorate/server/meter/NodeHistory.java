@@ -72,11 +72,10 @@ public final class NodeHistory implements NodeService {
                 new Calls(
                         succeeded(RequestKind.WRITE),
                         succeeded(RequestKind.READ),
-                        meters.times(
-                                        (kind, outcome) ->
-                                                outcome.isError()
-                                                        && (kind == RequestKind.READ
-                                                                || kind == RequestKind.WRITE))
+                        meters.times((kind, outcome) ->
+                                        outcome.isError()
+                                                && (kind == RequestKind.READ
+                                                        || kind == RequestKind.WRITE))
                                 .count());
         Distribution writes = sampled.writes().minus(before.writes());
         Distribution reads = sampled.reads().minus(before.reads());

@@ -104,20 +104,18 @@ final class SlowCommands {
                     : culprit("Commit", mutations.get(0).columnFamily(), mutations.get(0).key());
         }
         return callIn(action)
-                .map(
-                        call ->
-                                culprit(
-                                        "ProgramCall",
-                                        NativeRequest.PROGRAM,
-                                        Bytes.utf8(call.program().name())))
-                .orElseGet(
-                        () ->
-                                new Culprit(
-                                        action instanceof KvCommand.Tick
-                                                ? "Expiry"
-                                                : action.getClass().getSimpleName(),
-                                        KeyName.NONE,
-                                        0));
+                .map(call ->
+                        culprit(
+                                "ProgramCall",
+                                NativeRequest.PROGRAM,
+                                Bytes.utf8(call.program().name())))
+                .orElseGet(() ->
+                        new Culprit(
+                                action instanceof KvCommand.Tick
+                                        ? "Expiry"
+                                        : action.getClass().getSimpleName(),
+                                KeyName.NONE,
+                                0));
     }
 
     private static Culprit describe(KvOperation operation) {

@@ -62,26 +62,24 @@ final class SlowLines {
     void log(SlowRequest request) {
         if (request.isCulprit()) {
             culprits.admit()
-                    .ifPresent(
-                            note ->
-                                    LOG.info(
-                                            "node {} held up all writes for {} ms, to apply {} at position {}{}",
-                                            self,
-                                            millis(request.applyNanos()),
-                                            describe(request),
-                                            request.position(),
-                                            note));
+                    .ifPresent(note ->
+                            LOG.info(
+                                    "node {} held up all writes for {} ms, to apply {} at position {}{}",
+                                    self,
+                                    millis(request.applyNanos()),
+                                    describe(request),
+                                    request.position(),
+                                    note));
         } else {
             others.admit()
-                    .ifPresent(
-                            note ->
-                                    LOG.info(
-                                            "node {} took {} ms to answer {}, with the outcome {}{}",
-                                            self,
-                                            millis(request.nanos()),
-                                            describe(request),
-                                            request.outcome().word(),
-                                            note));
+                    .ifPresent(note ->
+                            LOG.info(
+                                    "node {} took {} ms to answer {}, with the outcome {}{}",
+                                    self,
+                                    millis(request.nanos()),
+                                    describe(request),
+                                    request.outcome().word(),
+                                    note));
         }
     }
 

@@ -162,11 +162,10 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
             if (failure.get() instanceof ConsensusError.Corrupt
                     && millisSince(startedNanos) > RESTART_MILLIS) {
                 // The start confines the damage, and the intact replicas should not wait for that.
-                return blocking(
-                        () -> {
-                            stopNode();
-                            return 0L;
-                        });
+                return blocking(() -> {
+                    stopNode();
+                    return 0L;
+                });
             }
             return blocking(() -> restartAfter(failure.get().asException()));
         }
@@ -399,25 +398,22 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
         return now.replicas()
                 .problem(group)
                 .or(() -> ofStep)
-                .map(
-                        text ->
-                                needsOthers
-                                        ? text
-                                                + "; the node has no usable replica, and gets one only from a quorum of the others. If that is lost for good, salvage or restore the namespace"
-                                        : text);
+                .map(text ->
+                        needsOthers
+                                ? text
+                                        + "; the node has no usable replica, and gets one only from a quorum of the others. If that is lost for good, salvage or restore the namespace"
+                                : text);
     }
 
     @Override
     public void addTo(NodeInfo.Builder info) {
         Optional<HostedReplicas> replicas = Optional.ofNullable(running).map(Running::replicas);
-        states().forEach(
-                        (group, state) -> {
-                            NamespaceInfo.Builder namespace =
-                                    NamespaceInfo.newBuilder().setState(state);
-                            replicas.flatMap(all -> all.replica(group))
-                                    .ifPresent(replica -> namespace.setGroup(replica.info()));
-                            info.putNamespaces(group, namespace.build());
-                        });
+        states().forEach((group, state) -> {
+            NamespaceInfo.Builder namespace = NamespaceInfo.newBuilder().setState(state);
+            replicas.flatMap(all -> all.replica(group))
+                    .ifPresent(replica -> namespace.setGroup(replica.info()));
+            info.putNamespaces(group, namespace.build());
+        });
     }
 
     @Override

@@ -45,10 +45,9 @@ final class NamespaceReport implements StatusFilter {
         ports.page().ifPresent(page -> status.setPage(page + "/namespaces/" + name + "/"));
         Membership nodes = cluster.status().membership();
         status.getMembersBuilderList()
-                .forEach(
-                        member ->
-                                nodes.member(NodeId.of(member.getNode()))
-                                        .ifPresent(node -> member.setAddress(node.address())));
+                .forEach(member ->
+                        nodes.member(NodeId.of(member.getNode()))
+                                .ifPresent(node -> member.setAddress(node.address())));
         List<ConcernStatus> own =
                 status.getConcernsList().stream()
                         .filter(concern -> !OF_THE_NODE.contains(concern.getKind()))

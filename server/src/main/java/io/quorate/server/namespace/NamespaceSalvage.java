@@ -74,13 +74,12 @@ public record NamespaceSalvage(List<NodeConfig> nodes) {
             for (int group : ReplicaFolder.groups(node)) {
                 ReplicaFolder.of(node, group)
                         .owner()
-                        .ifPresent(
-                                owner ->
-                                        found.merge(
-                                                owner.name(),
-                                                new Found(group, owner, false),
-                                                BinaryOperator.maxBy(
-                                                        Comparator.comparingInt(Found::group))));
+                        .ifPresent(owner ->
+                                found.merge(
+                                        owner.name(),
+                                        new Found(group, owner, false),
+                                        BinaryOperator.maxBy(
+                                                Comparator.comparingInt(Found::group))));
             }
         }
         return found;

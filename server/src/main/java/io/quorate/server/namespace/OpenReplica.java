@@ -33,9 +33,8 @@ record OpenReplica(
                 new RecentCount(
                         () ->
                                 replica.meters()
-                                        .times(
-                                                (kind, outcome) ->
-                                                        outcome != RequestOutcome.REDIRECTED)
+                                        .times((kind, outcome) ->
+                                                outcome != RequestOutcome.REDIRECTED)
                                         .count(),
                         replica.home().threads().scheduler()::nanoTime));
     }

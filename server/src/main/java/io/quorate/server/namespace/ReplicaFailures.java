@@ -164,18 +164,15 @@ final class ReplicaFailures {
 
     private Failure repairSnapshot(int group, ConsensusError.Corrupt damage) {
         return node.repair(group)
-                .map(
-                        fetch ->
-                                new Failure(
-                                        damage.message() + "; it waits for a peer's snapshot",
-                                        false,
-                                        fetch))
-                .orElseGet(
-                        () ->
-                                new Failure(
-                                        damage.message()
-                                                + "; it is rebuilt once the others have a quorum",
-                                        true));
+                .map(fetch ->
+                        new Failure(
+                                damage.message() + "; it waits for a peer's snapshot",
+                                false,
+                                fetch))
+                .orElseGet(() ->
+                        new Failure(
+                                damage.message() + "; it is rebuilt once the others have a quorum",
+                                true));
     }
 
     /** Throws while a replica must stay closed. */

@@ -100,20 +100,19 @@ final class ScriptQuota implements CallBound {
                         share < callBytesMax ? new BoundedCall(call, share).encode() : call)
                 .thenCompose(proposal)
                 .whenComplete((reply, failure) -> release(share))
-                .exceptionallyCompose(
-                        failure -> {
-                            OptionalLong needed = neededBytes(failure);
-                            if (needed.isEmpty()) {
-                                return CompletableFuture.failedStage(failure);
-                            }
-                            OptionalLong more =
-                                    number < ATTEMPTS_MAX
-                                            ? reserve(needed.getAsLong())
-                                            : OptionalLong.empty();
-                            return more.isPresent()
-                                    ? attempt(call, proposal, more.getAsLong(), number + 1)
-                                    : CompletableFuture.failedStage(refusal(needed.getAsLong()));
-                        });
+                .exceptionallyCompose(failure -> {
+                    OptionalLong needed = neededBytes(failure);
+                    if (needed.isEmpty()) {
+                        return CompletableFuture.failedStage(failure);
+                    }
+                    OptionalLong more =
+                            number < ATTEMPTS_MAX
+                                    ? reserve(needed.getAsLong())
+                                    : OptionalLong.empty();
+                    return more.isPresent()
+                            ? attempt(call, proposal, more.getAsLong(), number + 1)
+                            : CompletableFuture.failedStage(refusal(needed.getAsLong()));
+                });
     }
 
     private static OptionalLong neededBytes(Throwable failure) {

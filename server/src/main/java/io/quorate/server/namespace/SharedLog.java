@@ -97,11 +97,10 @@ final class SharedLog {
         NamespaceCatalog known = catalog.known();
         return known.containsLogs(self)
                 || known.getNamespacesList().stream()
-                        .anyMatch(
-                                each ->
-                                        each.getNodesCount() == 1
-                                                || each.getFounder() == self
-                                                || each.getNodesList().contains(self))
+                        .anyMatch(each ->
+                                each.getNodesCount() == 1
+                                        || each.getFounder() == self
+                                        || each.getNodesList().contains(self))
                 || files.exists();
     }
 
@@ -153,10 +152,9 @@ final class SharedLog {
         return before.containsLogs(self)
                 && (files.exists()
                         || before.getNamespacesList().stream()
-                                .anyMatch(
-                                        each ->
-                                                each.getNodesList().contains(self)
-                                                        || each.getLeavingList().contains(self)));
+                                .anyMatch(each ->
+                                        each.getNodesList().contains(self)
+                                                || each.getLeavingList().contains(self)));
     }
 
     /** Whether a lost log may be given up, by this node's copy of the catalog. */

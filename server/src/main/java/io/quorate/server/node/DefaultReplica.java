@@ -145,11 +145,10 @@ final class DefaultReplica {
             Optional<NamespaceCalls> namespaces) {
         replica.serveThrough(ports);
         ofNode.forEach(replica.status()::add);
-        namespaces.ifPresent(
-                calls -> {
-                    calls.addTo(replica.adminCalls().orElseThrow());
-                    group(replica).leader().checkLeavers(calls::checkLeaver);
-                });
+        namespaces.ifPresent(calls -> {
+            calls.addTo(replica.adminCalls().orElseThrow());
+            group(replica).leader().checkLeavers(calls::checkLeaver);
+        });
         replica.consensus()
                 .group()
                 .ifPresent(group -> group.serveRebuilds(() -> doubt(replica, config)));

@@ -30,24 +30,21 @@ final class LoopbackHostCheck {
         boolean isAmongOthers =
                 config.members().stream()
                         .flatMap(member -> host(member).stream())
-                        .anyMatch(
-                                host ->
-                                        !HostPort.isLoopback(host)
-                                                && !own.equals(Optional.of(host)));
+                        .anyMatch(host ->
+                                !HostPort.isLoopback(host) && !own.equals(Optional.of(host)));
         if (own.isEmpty() || !isAmongOthers || !bind.isEmpty()) {
             return Optional.empty();
         }
         return loopback(own.get())
-                .map(
-                        address ->
-                                "cannot be reached by other machines: its host name '"
-                                        + own.get()
-                                        + "' means "
-                                        + address
-                                        + " here:"
-                                        + " correct the name in /etc/hosts, or set transport."
-                                        + config.transport()
-                                        + ".bind, and server.bind for clients, to \"0.0.0.0\"");
+                .map(address ->
+                        "cannot be reached by other machines: its host name '"
+                                + own.get()
+                                + "' means "
+                                + address
+                                + " here:"
+                                + " correct the name in /etc/hosts, or set transport."
+                                + config.transport()
+                                + ".bind, and server.bind for clients, to \"0.0.0.0\"");
     }
 
     private static Optional<String> host(Member member) {

@@ -67,11 +67,10 @@ final class NodeFactory {
                 HistoryStore.ofGroup(
                         config.self(), stored.storage(), stored.enginesByLog().keySet(), true);
         opening.check(stored.storage(), store);
-        store.followBoots(
-                () ->
-                        StoredEngines.read(stored.firstEngine(), stored.storage()::note, Node.GROUP)
-                                .byLog()
-                                .keySet());
+        store.followBoots(() ->
+                StoredEngines.read(stored.firstEngine(), stored.storage()::note, Node.GROUP)
+                        .byLog()
+                        .keySet());
         // The status has the problems, and its concerns are logged.
         HistoryGate.Setup setup =
                 new HistoryGate.Setup(

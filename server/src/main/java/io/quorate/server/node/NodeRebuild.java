@@ -108,11 +108,10 @@ final class NodeRebuild {
 
     private long begin(SnapshotStore store, SnapshotInfo state) throws IOException {
         try (InputStream in = store.open(state)) {
-            return rebuild.begin(
-                    out -> {
-                        in.transferTo(out);
-                        return state.position();
-                    });
+            return rebuild.begin(out -> {
+                in.transferTo(out);
+                return state.position();
+            });
         }
     }
 

@@ -30,11 +30,10 @@ final class NodeRoleCheck {
                         false);
         return gate.refusal(asCaller, KvRole.NODE, "calling other nodes")
                 .filter(why -> config.clients().users().isPresent())
-                .map(
-                        why ->
-                                "is not known as a node to "
-                                        + config.clients().users().orElseThrow()
-                                        + ", so other nodes will not answer it: "
-                                        + why.getMessage());
+                .map(why ->
+                        "is not known as a node to "
+                                + config.clients().users().orElseThrow()
+                                + ", so other nodes will not answer it: "
+                                + why.getMessage());
     }
 }

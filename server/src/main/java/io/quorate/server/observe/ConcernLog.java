@@ -64,14 +64,11 @@ public final class ConcernLog implements NodeService {
         health.record(now);
         Map<String, List<Concern>> present =
                 Concern.allOf(now).stream().collect(Collectors.groupingBy(Concern::kind));
-        logged.forEach(
-                (kind, last) -> {
-                    if (!present.containsKey(kind)) {
-                        last.concerns()
-                                .forEach(
-                                        each -> LOG.info("no longer reported: {}", each.problem()));
-                    }
-                });
+        logged.forEach((kind, last) -> {
+            if (!present.containsKey(kind)) {
+                last.concerns().forEach(each -> LOG.info("no longer reported: {}", each.problem()));
+            }
+        });
         logged.keySet().retainAll(present.keySet());
         present.forEach(this::warnIfNew);
     }

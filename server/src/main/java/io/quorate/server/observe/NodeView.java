@@ -148,11 +148,10 @@ public final class NodeView implements ShownNode {
     public CompletionStage<Optional<String>> readProblem() {
         // The read may have been on its way to a leader that was lost just then.
         return checkReads()
-                .thenCompose(
-                        problem ->
-                                problem.isEmpty()
-                                        ? CompletableFuture.completedFuture(problem)
-                                        : serving.settledState().thenCompose(state -> checkReads()))
+                .thenCompose(problem ->
+                        problem.isEmpty()
+                                ? CompletableFuture.completedFuture(problem)
+                                : serving.settledState().thenCompose(state -> checkReads()))
                 .thenApply(problem -> problem.or(nodeProblem));
     }
 

@@ -74,9 +74,8 @@ final class RequestMetrics {
                 Map.of("protocol", Meters.NATIVE),
                 status.hasKeys() ? (double) status.getKeys() : Double.NaN);
         status.getProtocolKeysMap()
-                .forEach(
-                        (protocol, keys) ->
-                                text.value(Map.of("protocol", protocol), keys.doubleValue()));
+                .forEach((protocol, keys) ->
+                        text.value(Map.of("protocol", protocol), keys.doubleValue()));
         text.family(
                         "quorate_log_sync_seconds",
                         "histogram",
@@ -100,13 +99,12 @@ final class RequestMetrics {
         text.family("quorate_kv_calls_seconds", "histogram", CALLS_HELP);
         calls.forEach((labels, times) -> text.histogram(labels, times, FINE));
         text.family("quorate_kv_calls_seconds_max", "gauge", CALLS_HELP);
-        calls.forEach(
-                (labels, times) ->
-                        text.value(
-                                labels,
-                                times.minus(older.getOrDefault(labels, Distribution.EMPTY))
-                                                .percentileNanos(100)
-                                        / 1e9));
+        calls.forEach((labels, times) ->
+                text.value(
+                        labels,
+                        times.minus(older.getOrDefault(labels, Distribution.EMPTY))
+                                        .percentileNanos(100)
+                                / 1e9));
     }
 
     private Map<Map<String, String>, Distribution> calls() {
@@ -132,37 +130,33 @@ final class RequestMetrics {
                 "quorate_requests_total",
                 "counter",
                 "Requests of clients, by command and outcome.");
-        forEachCommand(
-                (protocol, command) -> {
-                    for (RequestOutcome outcome : RequestOutcome.values()) {
-                        long count = command.count(outcome);
-                        if (count > 0) {
-                            text.value(
-                                    Map.of(
-                                            "protocol",
-                                            protocol,
-                                            "command",
-                                            command.name(),
-                                            "outcome",
-                                            outcome.word()),
-                                    (double) count);
-                        }
-                    }
-                });
+        forEachCommand((protocol, command) -> {
+            for (RequestOutcome outcome : RequestOutcome.values()) {
+                long count = command.count(outcome);
+                if (count > 0) {
+                    text.value(
+                            Map.of(
+                                    "protocol",
+                                    protocol,
+                                    "command",
+                                    command.name(),
+                                    "outcome",
+                                    outcome.word()),
+                            (double) count);
+                }
+            }
+        });
         text.family(
                 "quorate_request_seconds",
                 "histogram",
                 "The times that clients saw, without watches and blocked commands.");
-        forEachCommand(
-                (protocol, command) -> {
-                    Distribution times = command.times((kind, outcome) -> kind != RequestKind.WAIT);
-                    if (times.count() > 0) {
-                        text.histogram(
-                                Map.of("protocol", protocol, "command", command.name()),
-                                times,
-                                COARSE);
-                    }
-                });
+        forEachCommand((protocol, command) -> {
+            Distribution times = command.times((kind, outcome) -> kind != RequestKind.WAIT);
+            if (times.count() > 0) {
+                text.histogram(
+                        Map.of("protocol", protocol, "command", command.name()), times, COARSE);
+            }
+        });
     }
 
     private void forEachCommand(BiConsumer<String, CommandMeter> action) {

@@ -58,10 +58,8 @@ final class ServerCommands {
                         : Optional.empty();
         String members =
                 own.getMembersList().stream()
-                        .filter(
-                                member ->
-                                        replies.stream()
-                                                .anyMatch(one -> one.getNode() == member.getNode()))
+                        .filter(member ->
+                                replies.stream().anyMatch(one -> one.getNode() == member.getNode()))
                         .map(MemberStatus::getClientAddress)
                         .filter(address -> !address.isEmpty())
                         .collect(Collectors.joining(","));
@@ -74,10 +72,8 @@ final class ServerCommands {
                         members.isEmpty() ? self.endpoint() : members,
                         settings.clients()
                                 .tls()
-                                .map(
-                                        tls ->
-                                                new TlsFiles(
-                                                        tls.certificate(), tls.key(), tls.trust())),
+                                .map(tls ->
+                                        new TlsFiles(tls.certificate(), tls.key(), tls.trust())),
                         isOperator));
     }
 
@@ -100,10 +96,9 @@ final class ServerCommands {
         }
         IntFunction<Optional<String>> serve =
                 node ->
-                        config.map(
-                                file ->
-                                        "%s serve --config %s --node %s"
-                                                .formatted(program, ShellWord.of(file), node));
+                        config.map(file ->
+                                "%s serve --config %s --node %s"
+                                        .formatted(program, ShellWord.of(file), node));
         return new OperatorCommands(program, access, serve, program + " cluster salvage --help");
     }
 

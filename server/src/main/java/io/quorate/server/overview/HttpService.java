@@ -43,11 +43,8 @@ final class HttpService implements NodeService {
         this.ports = ofDefault.ports();
         this.probes = probes;
         MissingPrograms programs = ofDefault.group().missingPrograms();
-        startup.ifPresent(
-                replicas ->
-                        pages.view()
-                                .setNodeProblem(
-                                        () -> programs.unsupported().or(replicas::problem)));
+        startup.ifPresent(replicas ->
+                pages.view().setNodeProblem(() -> programs.unsupported().or(replicas::problem)));
     }
 
     @Override

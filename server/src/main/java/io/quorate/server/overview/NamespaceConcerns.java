@@ -189,18 +189,16 @@ final class NamespaceConcerns implements StatusPart {
 
     private boolean lacksOwnReplica(NamespaceStatus namespace) {
         return own(namespace)
-                .anyMatch(
-                        replica ->
-                                replica.getCourse() == ReplicaStatus.Course.STAYING
-                                        && !replica.getState().getVotes());
+                .anyMatch(replica ->
+                        replica.getCourse() == ReplicaStatus.Course.STAYING
+                                && !replica.getState().getVotes());
     }
 
     private boolean isTroubled(NamespaceStatus namespace) {
         return own(namespace)
-                .anyMatch(
-                        replica ->
-                                !replica.getState().getProblem().isEmpty()
-                                        || hasConcerns.test(namespace.getEntry().getName()));
+                .anyMatch(replica ->
+                        !replica.getState().getProblem().isEmpty()
+                                || hasConcerns.test(namespace.getEntry().getName()));
     }
 
     private Stream<ReplicaStatus> own(NamespaceStatus namespace) {

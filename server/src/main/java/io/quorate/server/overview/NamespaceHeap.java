@@ -50,14 +50,12 @@ final class NamespaceHeap implements StatusPart {
                     "give the node more memory, or add nodes and rebalance");
         }
         pages.overflow()
-                .ifPresent(
-                        overflow ->
-                                warn(
-                                        status,
-                                        "the histories of namespaces take",
-                                        overflow.bytes(),
-                                        "let the node write to its folder again: "
-                                                + overflow.why()));
+                .ifPresent(overflow ->
+                        warn(
+                                status,
+                                "the histories of namespaces take",
+                                overflow.bytes(),
+                                "let the node write to its folder again: " + overflow.why()));
     }
 
     private void warn(StatusReply.Builder status, String subject, long bytes, String advice) {

@@ -77,9 +77,8 @@ record NamespaceMetrics(int self, List<NamespaceStatus> all, OpenNamespaces open
                 "gauge",
                 "1 if this node's replica reports a concern.");
         open.all()
-                .forEach(
-                        (name, replica) ->
-                                text.value(Map.of("name", name), flag(replica.needsPerson())));
+                .forEach((name, replica) ->
+                        text.value(Map.of("name", name), flag(replica.needsPerson())));
         text.family(
                 "quorate_namespace_requests_total",
                 "counter",
@@ -93,18 +92,14 @@ record NamespaceMetrics(int self, List<NamespaceStatus> all, OpenNamespaces open
                 "histogram",
                 "The writes that have succeeded at this node's replica.");
         open.all()
-                .forEach(
-                        (name, replica) ->
-                                text.histogram(
-                                        Map.of("name", name),
-                                        replica.meters()
-                                                .times(
-                                                        (kind, outcome) ->
-                                                                kind == RequestKind.WRITE
-                                                                        && outcome
-                                                                                == RequestOutcome
-                                                                                        .OK),
-                                        WRITE_BOUNDS_NANOS));
+                .forEach((name, replica) ->
+                        text.histogram(
+                                Map.of("name", name),
+                                replica.meters()
+                                        .times((kind, outcome) ->
+                                                kind == RequestKind.WRITE
+                                                        && outcome == RequestOutcome.OK),
+                                WRITE_BOUNDS_NANOS));
     }
 
     private void addDamages(MetricsText text) {
@@ -112,11 +107,10 @@ record NamespaceMetrics(int self, List<NamespaceStatus> all, OpenNamespaces open
                 "quorate_namespace_damages_total",
                 "counter",
                 "How often this node has found its replica damaged or diverged.");
-        all.forEach(
-                each ->
-                        text.value(
-                                Map.of("name", each.getEntry().getName()),
-                                open.damages(each.getEntry().getGroup())));
+        all.forEach(each ->
+                text.value(
+                        Map.of("name", each.getEntry().getName()),
+                        open.damages(each.getEntry().getGroup())));
     }
 
     private static void addRequests(MetricsText text, String name, Meters meters) {
@@ -135,11 +129,8 @@ record NamespaceMetrics(int self, List<NamespaceStatus> all, OpenNamespaces open
     private void gauge(
             MetricsText text, String name, String help, ToDoubleFunction<NamespaceStatus> value) {
         text.family("quorate_namespace_" + name, "gauge", help);
-        all.forEach(
-                each ->
-                        text.value(
-                                Map.of("name", each.getEntry().getName()),
-                                value.applyAsDouble(each)));
+        all.forEach(each ->
+                text.value(Map.of("name", each.getEntry().getName()), value.applyAsDouble(each)));
     }
 
     private static double flag(boolean isSet) {

@@ -125,30 +125,25 @@ final class NamespacePages {
     private Reply redirect(NamespaceStatus namespace, Request request) {
         return namespace.getReplicasList().stream()
                 .filter(replica -> replica.hasLag() && replica.getNode() != self.value())
-                .map(
-                        replica ->
-                                view.statusOf(replica.getNode(), StatusRequest.getDefaultInstance())
-                                        .thenApply(StatusReply::getPage)
-                                        .exceptionally(failure -> "")
-                                        .toCompletableFuture()
-                                        .join())
+                .map(replica ->
+                        view.statusOf(replica.getNode(), StatusRequest.getDefaultInstance())
+                                .thenApply(StatusReply::getPage)
+                                .exceptionally(failure -> "")
+                                .toCompletableFuture()
+                                .join())
                 .filter(page -> !page.isEmpty())
                 .findFirst()
-                .map(
-                        page ->
-                                page
-                                        + "/namespaces/"
-                                        + namespace.getEntry().getName()
-                                        + request.path()
-                                        + (request.query() == null ? "" : "?" + request.query()))
-                .map(
-                        url ->
-                                Reply.text(307, "this node has no replica; see " + url)
-                                        .with("Location", url))
-                .orElseGet(
-                        () ->
-                                Reply.text(
-                                        503,
-                                        "no node that serves pages runs a replica of that namespace"));
+                .map(page ->
+                        page
+                                + "/namespaces/"
+                                + namespace.getEntry().getName()
+                                + request.path()
+                                + (request.query() == null ? "" : "?" + request.query()))
+                .map(url ->
+                        Reply.text(307, "this node has no replica; see " + url)
+                                .with("Location", url))
+                .orElseGet(() ->
+                        Reply.text(
+                                503, "no node that serves pages runs a replica of that namespace"));
     }
 }

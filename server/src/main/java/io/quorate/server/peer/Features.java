@@ -63,44 +63,33 @@ public record Features(Map<ProgramId, String> jars) {
     public static Features of(StatusReply status) {
         Map<ProgramId, String> jars = new LinkedHashMap<>();
         status.getProgramsList()
-                .forEach(
-                        each ->
-                                jars.put(
-                                        new ProgramId(each.getName(), each.getVersion()),
-                                        each.getJar()));
+                .forEach(each ->
+                        jars.put(new ProgramId(each.getName(), each.getVersion()), each.getJar()));
         return new Features(jars);
     }
 
     static Features of(FeatureList list) {
         Map<ProgramId, String> jars = new LinkedHashMap<>();
         list.getFeaturesList()
-                .forEach(
-                        each ->
-                                jars.put(
-                                        new ProgramId(each.getName(), each.getVersion()),
-                                        each.getJar()));
+                .forEach(each ->
+                        jars.put(new ProgramId(each.getName(), each.getVersion()), each.getJar()));
         return new Features(jars);
     }
 
     /** Adds these features to a status reply. */
     public StatusReply.Builder addTo(StatusReply.Builder status) {
-        jars.forEach(
-                (id, jar) ->
-                        status.addProgramsBuilder()
-                                .setName(id.name())
-                                .setVersion(id.version())
-                                .setJar(jar));
+        jars.forEach((id, jar) ->
+                status.addProgramsBuilder()
+                        .setName(id.name())
+                        .setVersion(id.version())
+                        .setJar(jar));
         return status;
     }
 
     FeatureList toMessage() {
         FeatureList.Builder list = FeatureList.newBuilder();
-        jars.forEach(
-                (id, jar) ->
-                        list.addFeaturesBuilder()
-                                .setName(id.name())
-                                .setVersion(id.version())
-                                .setJar(jar));
+        jars.forEach((id, jar) ->
+                list.addFeaturesBuilder().setName(id.name()).setVersion(id.version()).setJar(jar));
         return list.build();
     }
 

@@ -70,11 +70,10 @@ public final class PeerConnections implements AutoCloseable {
      */
     CompletableFuture<KvConnection> to(String address) {
         return entry(address)
-                .thenApply(
-                        connection -> {
-                            connection.reconnect();
-                            return connection;
-                        });
+                .thenApply(connection -> {
+                    connection.reconnect();
+                    return connection;
+                });
     }
 
     private synchronized CompletableFuture<KvConnection> entry(String address) {

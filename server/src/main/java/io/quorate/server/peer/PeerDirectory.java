@@ -99,21 +99,15 @@ public final class PeerDirectory {
         scheduler.after(
                 0,
                 () ->
-                        node.featuresConnection.forEach(
-                                (peer, connection) ->
-                                        node.latest(peer)
-                                                .ifPresent(
-                                                        info ->
-                                                                record(
-                                                                        peer,
-                                                                        connection,
-                                                                        forGroup(
-                                                                                        ofNode(
-                                                                                                info),
-                                                                                        info,
-                                                                                        group)
-                                                                                .clearClockMillis()
-                                                                                .build()))));
+                        node.featuresConnection.forEach((peer, connection) ->
+                                node.latest(peer)
+                                        .ifPresent(info ->
+                                                record(
+                                                        peer,
+                                                        connection,
+                                                        forGroup(ofNode(info), info, group)
+                                                                .clearClockMillis()
+                                                                .build()))));
         return () -> node.followers.remove(group, this);
     }
 
@@ -156,22 +150,18 @@ public final class PeerDirectory {
     public boolean allSupport(ProgramId feature, List<NodeId> members) {
         List<PeerLink> links = transport.links();
         return members.stream()
-                .allMatch(
-                        member ->
-                                isCurrent(member, links)
-                                        && features(member)
-                                                .filter(has -> has.has(feature))
-                                                .isPresent());
+                .allMatch(member ->
+                        isCurrent(member, links)
+                                && features(member).filter(has -> has.has(feature)).isPresent());
     }
 
     private boolean isCurrent(NodeId member, List<PeerLink> links) {
         return member.equals(self)
                 || links.stream()
-                        .anyMatch(
-                                link ->
-                                        link.peer().equals(member)
-                                                && link.connected()
-                                                && hasReportedOver(link));
+                        .anyMatch(link ->
+                                link.peer().equals(member)
+                                        && link.connected()
+                                        && hasReportedOver(link));
     }
 
     /** A number that differs between the starts of this node. */
@@ -182,11 +172,8 @@ public final class PeerDirectory {
     /** Whether a peer is connected, and has yet to report over that connection. */
     public boolean isReportPending(NodeId peer) {
         return transport.links().stream()
-                .anyMatch(
-                        link ->
-                                link.peer().equals(peer)
-                                        && link.connected()
-                                        && !hasReportedOver(link));
+                .anyMatch(link ->
+                        link.peer().equals(peer) && link.connected() && !hasReportedOver(link));
     }
 
     private boolean hasReportedOver(PeerLink link) {
@@ -418,10 +405,8 @@ public final class PeerDirectory {
         latest.put(peer, info);
         if (!followers.isEmpty()) {
             NodeInfo ofNode = ofNode(info);
-            followers.forEach(
-                    (group, follower) ->
-                            follower.record(
-                                    peer, connection, forGroup(ofNode, info, group).build()));
+            followers.forEach((group, follower) ->
+                    follower.record(peer, connection, forGroup(ofNode, info, group).build()));
         }
         if (!info.getBuild().isEmpty()
                 && !info.getBuild().equals(builds.put(peer, info.getBuild()))) {

@@ -70,10 +70,9 @@ record Deletion(Namespace entry, List<NamespaceNode> nodes) {
     /** The present nodes whose replica runs, or is about to. */
     private Stream<NamespaceNode> working() {
         return present()
-                .filter(
-                        node ->
-                                !stateAt(node).getEngine().isEmpty()
-                                        || stateAt(node).getProblem().isEmpty());
+                .filter(node ->
+                        !stateAt(node).getEngine().isEmpty()
+                                || stateAt(node).getProblem().isEmpty());
     }
 
     private ReplicaState stateAt(NamespaceNode node) {
@@ -84,10 +83,9 @@ record Deletion(Namespace entry, List<NamespaceNode> nodes) {
     private boolean canDecide() {
         long voters =
                 working()
-                        .filter(
-                                node ->
-                                        stateAt(node).getVotes()
-                                                || !entry.getJoiningList().contains(node.getNode()))
+                        .filter(node ->
+                                stateAt(node).getVotes()
+                                        || !entry.getJoiningList().contains(node.getNode()))
                         .count();
         return 2 * voters > holders().size() - entry.getJoiningCount();
     }

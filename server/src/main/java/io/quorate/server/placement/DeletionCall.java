@@ -22,10 +22,8 @@ record DeletionCall(
 
     CompletionStage<DeleteNamespaceReply> run() {
         return pingedNodes()
-                .thenCompose(
-                        nodes ->
-                                catalog.change(
-                                        next -> new NamespaceEdits(nodes).delete(next, request)))
+                .thenCompose(nodes ->
+                        catalog.change(next -> new NamespaceEdits(nodes).delete(next, request)))
                 .thenCompose(stored -> awaitEnd())
                 .thenCompose(ended -> catalog.awaitMembers())
                 .thenApply(applied -> DeleteNamespaceReply.getDefaultInstance());

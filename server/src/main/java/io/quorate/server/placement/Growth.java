@@ -86,11 +86,9 @@ record Growth(List<NamespaceNode> nodes) {
                 && !namespace.getEnding()
                 && nodes.stream()
                         .filter(NamespaceNode::getUp)
-                        .map(
-                                node ->
-                                        node.getReplicasOrDefault(
-                                                namespace.getGroup(),
-                                                ReplicaState.getDefaultInstance()))
+                        .map(node ->
+                                node.getReplicasOrDefault(
+                                        namespace.getGroup(), ReplicaState.getDefaultInstance()))
                         .anyMatch(ReplicaState::getLeading);
     }
 

@@ -70,11 +70,10 @@ public record MovePlans(List<NamespaceNode> nodes) {
         warnOfSingleCopies(plan, catalog);
         nodes.stream()
                 .filter(node -> !node.getUp() && !drained.contains(node.getNode()))
-                .forEach(
-                        node ->
-                                plan.addWarnings(
-                                        "node %d is down, and keeps its replicas; if it is lost: quorate cluster drain %1$d"
-                                                .formatted(node.getNode())));
+                .forEach(node ->
+                        plan.addWarnings(
+                                "node %d is down, and keeps its replicas; if it is lost: quorate cluster drain %1$d"
+                                        .formatted(node.getNode())));
         return plan.build();
     }
 
@@ -148,19 +147,16 @@ public record MovePlans(List<NamespaceNode> nodes) {
         for (MovePlan.Move move : plan.getMovesList()) {
             Namespace.Builder namespace =
                     catalog.getNamespacesBuilderList().stream()
-                            .filter(
-                                    each ->
-                                            each.getName().equals(move.getName())
-                                                    && each.getNodesList()
-                                                            .equals(move.getBeforeList()))
+                            .filter(each ->
+                                    each.getName().equals(move.getName())
+                                            && each.getNodesList().equals(move.getBeforeList()))
                             .findFirst()
-                            .orElseThrow(
-                                    () ->
-                                            invalid(
-                                                    "there is no namespace "
-                                                            + move.getName()
-                                                            + " on the nodes "
-                                                            + move.getBeforeList()));
+                            .orElseThrow(() ->
+                                    invalid(
+                                            "there is no namespace "
+                                                    + move.getName()
+                                                    + " on the nodes "
+                                                    + move.getBeforeList()));
             SortedSet<Integer> after = new TreeSet<>(move.getAfterList());
             if (after.size() != move.getBeforeCount()) {
                 throw invalid(
@@ -181,13 +177,10 @@ public record MovePlans(List<NamespaceNode> nodes) {
                 Maps.uniqueIndex(catalog.getNamespacesList(), Namespace::getName);
         boolean hasMoves =
                 plan.getMovesList().stream()
-                        .allMatch(
-                                move ->
-                                        byName.getOrDefault(
-                                                        move.getName(),
-                                                        Namespace.getDefaultInstance())
-                                                .getNodesList()
-                                                .equals(move.getAfterList()));
+                        .allMatch(move ->
+                                byName.getOrDefault(move.getName(), Namespace.getDefaultInstance())
+                                        .getNodesList()
+                                        .equals(move.getAfterList()));
         return hasMoves && catalog.getDrainedList().equals(plan.getDrainedList());
     }
 

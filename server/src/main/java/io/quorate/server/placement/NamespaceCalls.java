@@ -110,20 +110,17 @@ public final class NamespaceCalls {
         }
         if (!change.forced()) {
             return catalog.read()
-                    .thenAccept(
-                            now ->
-                                    new MovePlans(overviews.nodes())
-                                            .requireUnused(now, node.value()));
+                    .thenAccept(now ->
+                            new MovePlans(overviews.nodes()).requireUnused(now, node.value()));
         }
         Set<Integer> staying =
                 change.members().stream()
                         .map(member -> member.id().value())
                         .collect(Collectors.toSet());
         return CompletableFuture.completedStage(catalog.known())
-                .thenAccept(
-                        known ->
-                                new MovePlans(reportedNodes())
-                                        .requireDispensable(known, node.value(), staying));
+                .thenAccept(known ->
+                        new MovePlans(reportedNodes())
+                                .requireDispensable(known, node.value(), staying));
     }
 
     /** Reads the catalog, also while some members lack its program. */
@@ -133,27 +130,24 @@ public final class NamespaceCalls {
         }
         return group.database()
                 .readVersion(ReadMode.LINEARIZABLE)
-                .thenCompose(
-                        version ->
-                                store.programs().used().containsKey(Features.CATALOG_PROGRAM)
-                                        ? catalog.read()
-                                        : CompletableFuture.completedStage(
-                                                NamespaceCatalog.getDefaultInstance()));
+                .thenCompose(version ->
+                        store.programs().used().containsKey(Features.CATALOG_PROGRAM)
+                                ? catalog.read()
+                                : CompletableFuture.completedStage(
+                                        NamespaceCatalog.getDefaultInstance()));
     }
 
     private CompletionStage<NamespaceOverview> list(ListNamespacesRequest request) {
         CompletableFuture<NamespaceOverview> confirmed =
                 current()
-                        .thenCompose(
-                                now ->
-                                        request.getAtAllNodes()
-                                                ? atAllNodes(now)
-                                                : CompletableFuture.completedStage(now))
-                        .thenApply(
-                                now ->
-                                        Overviews.of(now, overviews.nodes()).toBuilder()
-                                                .setConfirmed(true)
-                                                .build())
+                        .thenCompose(now ->
+                                request.getAtAllNodes()
+                                        ? atAllNodes(now)
+                                        : CompletableFuture.completedStage(now))
+                        .thenApply(now ->
+                                Overviews.of(now, overviews.nodes()).toBuilder()
+                                        .setConfirmed(true)
+                                        .build())
                         .toCompletableFuture();
         if (!request.getMayBeOutdated()) {
             return confirmed;
@@ -176,20 +170,15 @@ public final class NamespaceCalls {
                                         EngineCheck.require(wanted, group.node().config())),
                         scheduler::blocking)
                 .thenCompose(checked -> current())
-                .thenCompose(
-                        now -> {
-                            if (now.getRevision() == 0) {
-                                NamespaceChecks.requireUpgraded(overviews.nodes());
-                            }
-                            given.getProgramsMap().forEach(this::requireRestorable);
-                            return change(
-                                    next ->
-                                            new NamespaceEdits(reportedNodes())
-                                                    .create(
-                                                            next,
-                                                            request.build(),
-                                                            scheduler.wallMillis()));
-                        })
+                .thenCompose(now -> {
+                    if (now.getRevision() == 0) {
+                        NamespaceChecks.requireUpgraded(overviews.nodes());
+                    }
+                    given.getProgramsMap().forEach(this::requireRestorable);
+                    return change(next ->
+                            new NamespaceEdits(reportedNodes())
+                                    .create(next, request.build(), scheduler.wallMillis()));
+                })
                 .thenApply(stored -> entry(stored, wanted.getName(), wanted.getId()));
     }
 
@@ -210,12 +199,8 @@ public final class NamespaceCalls {
     private CompletionStage<Namespace> update(UpdateNamespaceRequest request) {
         return current()
                 .thenApply(now -> entry(now, request.getName(), request.getId()))
-                .thenCompose(
-                        found ->
-                                change(
-                                        next ->
-                                                new NamespaceEdits(reportedNodes())
-                                                        .update(next, request)))
+                .thenCompose(found ->
+                        change(next -> new NamespaceEdits(reportedNodes()).update(next, request)))
                 .thenApply(stored -> entry(stored, request.getName(), request.getId()));
     }
 
@@ -233,19 +218,13 @@ public final class NamespaceCalls {
     private CompletionStage<StartMovesReply> start(MovePlan plan) {
         if (plan.getReplacedCount() > 0) {
             NamespaceEdits edits = new NamespaceEdits(overviews.nodes());
-            return change(
-                            next ->
-                                    plan.getReplacedList()
-                                            .forEach(node -> edits.replaceLog(next, node)))
+            return change(next ->
+                            plan.getReplacedList().forEach(node -> edits.replaceLog(next, node)))
                     .thenApply(stored -> StartMovesReply.getDefaultInstance());
         }
         return current()
-                .thenCompose(
-                        read ->
-                                change(
-                                        next ->
-                                                new MovePlans(overviews.nodes())
-                                                        .start(next, read, plan)))
+                .thenCompose(read ->
+                        change(next -> new MovePlans(overviews.nodes()).start(next, read, plan)))
                 .thenApply(stored -> StartMovesReply.getDefaultInstance());
     }
 

@@ -139,10 +139,8 @@ final class NamespaceChecks {
     static boolean isInUse(ProgramId program, List<NamespaceNode> nodes) {
         return nodes.stream()
                 .flatMap(node -> node.getReplicasMap().values().stream())
-                .anyMatch(
-                        replica ->
-                                replica.getProgramsOrDefault(program.name(), 0)
-                                        >= program.version());
+                .anyMatch(replica ->
+                        replica.getProgramsOrDefault(program.name(), 0) >= program.version());
     }
 
     static void requireHistory(Namespace namespace, List<NamespaceNode> nodes) {
@@ -167,14 +165,10 @@ final class NamespaceChecks {
             NamespaceCatalogOrBuilder catalog,
             List<NamespaceNode> nodes) {
         Map<Integer, String> owners = new HashMap<>();
-        nodes.forEach(
-                node ->
-                        node.getRoom()
-                                .getPortsList()
-                                .forEach(
-                                        port ->
-                                                owners.putIfAbsent(
-                                                        port, "node " + node.getNode())));
+        nodes.forEach(node ->
+                node.getRoom()
+                        .getPortsList()
+                        .forEach(port -> owners.putIfAbsent(port, "node " + node.getNode())));
         for (Namespace other : catalog.getNamespacesList()) {
             if (other.getGroup() != namespace.getGroup()) {
                 other.getPortsMap().values().stream()
@@ -183,16 +177,14 @@ final class NamespaceChecks {
             }
         }
         new TreeMap<>(namespace.getPortsMap())
-                .forEach(
-                        (protocol, port) -> {
-                            if (nodes.stream()
-                                    .noneMatch(node -> node.containsAddresses(protocol))) {
-                                throw invalid(
-                                        "no node serves the protocol '%s'; give the nodes an address for it first: see 'quorate config keys server.%1$s_listen'"
-                                                .formatted(protocol));
-                            }
-                            claimPorts(protocol, opened(port, nodes), owners);
-                        });
+                .forEach((protocol, port) -> {
+                    if (nodes.stream().noneMatch(node -> node.containsAddresses(protocol))) {
+                        throw invalid(
+                                "no node serves the protocol '%s'; give the nodes an address for it first: see 'quorate config keys server.%1$s_listen'"
+                                        .formatted(protocol));
+                    }
+                    claimPorts(protocol, opened(port, nodes), owners);
+                });
     }
 
     /** The ports that the nodes open for a port of a namespace. */

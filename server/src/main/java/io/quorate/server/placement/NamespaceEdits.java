@@ -162,10 +162,8 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
         List<Integer> before = List.copyOf(namespace.getNodesList());
         List<Integer> joining =
                 after.stream()
-                        .filter(
-                                node ->
-                                        !before.contains(node)
-                                                || namespace.getJoiningList().contains(node))
+                        .filter(node ->
+                                !before.contains(node) || namespace.getJoiningList().contains(node))
                         .toList();
         List<Integer> leaving =
                 Stream.concat(before.stream(), namespace.getLeavingList().stream())

@@ -116,11 +116,8 @@ public final class Overviews {
                         .filter(each -> each.getUp() && !each.getState().getEngine().isEmpty())
                         .sorted(Comparator.comparingLong(each -> -each.getState().getApplied()))
                         .toList();
-        running.forEach(
-                each ->
-                        each.setLag(
-                                running.get(0).getState().getApplied()
-                                        - each.getState().getApplied()));
+        running.forEach(each ->
+                each.setLag(running.get(0).getState().getApplied() - each.getState().getApplied()));
         NamespaceStatus.Builder status =
                 NamespaceStatus.newBuilder()
                         .setEntry(namespace)
@@ -154,10 +151,9 @@ public final class Overviews {
     private static boolean hasOneCopy(NamespaceStatus.Builder status) {
         long copies =
                 status.getReplicasList().stream()
-                        .filter(
-                                each ->
-                                        each.getCourse() != ReplicaStatus.Course.JOINING
-                                                || each.getState().getVotes())
+                        .filter(each ->
+                                each.getCourse() != ReplicaStatus.Course.JOINING
+                                        || each.getState().getVotes())
                         .count();
         return copies == 1 && status.getEntry().getReady() && !status.getEntry().getEnding();
     }

@@ -115,11 +115,10 @@ public final class RestoredCatalog {
         List<Integer> placed =
                 nodes.keySet().containsAll(before) && zones(before) >= zones(best) ? before : best;
         ReplicaState size = ReplicaState.newBuilder().setBytes(bytes).build();
-        nodes.replaceAll(
-                (id, node) ->
-                        placed.contains(id)
-                                ? node.toBuilder().putReplicas(old.getGroup(), size).build()
-                                : node);
+        nodes.replaceAll((id, node) ->
+                placed.contains(id)
+                        ? node.toBuilder().putReplicas(old.getGroup(), size).build()
+                        : node);
         return placed;
     }
 

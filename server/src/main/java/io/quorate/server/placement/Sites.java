@@ -113,10 +113,9 @@ final class Sites {
             // A node that has just started reports in a moment, so the caller should try again.
             long down =
                     sites.stream()
-                            .filter(
-                                    site ->
-                                            site.state() == Site.State.DOWN
-                                                    && !found.contains(site.node().value()))
+                            .filter(site ->
+                                    site.state() == Site.State.DOWN
+                                            && !found.contains(site.node().value()))
                             .count();
             throw KvFailure.answer(
                     found.size() + down >= replicas
@@ -153,10 +152,8 @@ final class Sites {
             case FULL -> "has a full disk";
             case OPEN ->
                     groups.stream()
-                                                    .filter(
-                                                            group ->
-                                                                    group.nodes()
-                                                                            .contains(site.node()))
+                                                    .filter(group ->
+                                                            group.nodes().contains(site.node()))
                                                     .mapToLong(PlacedGroup::heapBytes)
                                                     .sum()
                                             + ReplicaHeap.of(namespace)

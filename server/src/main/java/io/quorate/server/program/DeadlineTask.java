@@ -63,12 +63,11 @@ final class DeadlineTask {
     }
 
     void start() {
-        store.addListener(
-                () -> {
-                    if (nextDeadline.getAsLong() < awaited) {
-                        task.runWithin(0);
-                    }
-                });
+        store.addListener(() -> {
+            if (nextDeadline.getAsLong() < awaited) {
+                task.runWithin(0);
+            }
+        });
         task.runWithin(0);
     }
 

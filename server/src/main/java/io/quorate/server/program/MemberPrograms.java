@@ -245,10 +245,9 @@ public final class MemberPrograms {
         return used.get().values().stream()
                 .map(ProgramUse::program)
                 .filter(program -> own.all().containsKey(program) || program.equals(BoundedCall.ID))
-                .filter(
-                        program ->
-                                !reported.map(features -> features.has(program))
-                                        .orElseGet(() -> ClusterPrograms.isBaseline(program)))
+                .filter(program ->
+                        !reported.map(features -> features.has(program))
+                                .orElseGet(() -> ClusterPrograms.isBaseline(program)))
                 .min(Comparator.comparing(ProgramId::name))
                 .map(program -> problem(node, reported, program));
     }
@@ -275,12 +274,11 @@ public final class MemberPrograms {
                 .filter(node -> !isInUse || peers.features(node).isPresent())
                 .findFirst()
                 .map(node -> problem(node, peers.features(node), version))
-                .or(
-                        () ->
-                                isInUse || mayBegin(version, nodes)
-                                        ? Optional.empty()
-                                        : Optional.of(
-                                                "a node has kv.allow_downgrade: restart it without that"));
+                .or(() ->
+                        isInUse || mayBegin(version, nodes)
+                                ? Optional.empty()
+                                : Optional.of(
+                                        "a node has kv.allow_downgrade: restart it without that"));
     }
 
     /** Whether this node has a program, but no version that can read the data of this one. */

@@ -58,13 +58,12 @@ public final class MissingPrograms implements NodeService, StatusPart {
      */
     public Optional<String> waiting() {
         return state.awaited()
-                .map(
-                        program ->
-                                "waits for "
-                                        + program
-                                        + ", which the cluster has called: "
-                                        + members.advice(program)
-                                        + ", and it continues where it stopped");
+                .map(program ->
+                        "waits for "
+                                + program
+                                + ", which the cluster has called: "
+                                + members.advice(program)
+                                + ", and it continues where it stopped");
     }
 
     /**
@@ -118,11 +117,9 @@ public final class MissingPrograms implements NodeService, StatusPart {
         peers.ownFeatures().addTo(status);
         problem().ifPresent(text -> StatusPart.explain(status.setProgramProblem(text), text));
         waiting()
-                .ifPresent(
-                        text ->
-                                status.setHealth(NodeHealth.WAITING.word())
-                                        .setExplanation(text)
-                                        .setProgramProblem(
-                                                "node " + status.getNode() + " " + text));
+                .ifPresent(text ->
+                        status.setHealth(NodeHealth.WAITING.word())
+                                .setExplanation(text)
+                                .setProgramProblem("node " + status.getNode() + " " + text));
     }
 }

@@ -65,18 +65,17 @@ public final class NewcomerCheck {
                         KvMethod.STATUS,
                         StatusRequest.getDefaultInstance(),
                         TIMEOUT_NANOS)
-                .handle(
-                        (status, failure) -> {
-                            if (status != null && status.getNode() == member.id().value()) {
-                                admit(member.id(), Features.of(status));
-                            } else {
-                                throw noReport(
-                                        member,
-                                        "start it first, as a learner that answers at "
-                                                + member.clientAddress());
-                            }
-                            return null;
-                        });
+                .handle((status, failure) -> {
+                    if (status != null && status.getNode() == member.id().value()) {
+                        admit(member.id(), Features.of(status));
+                    } else {
+                        throw noReport(
+                                member,
+                                "start it first, as a learner that answers at "
+                                        + member.clientAddress());
+                    }
+                    return null;
+                });
     }
 
     private static ProgramMissingException noReport(Member member, String advice) {

@@ -93,11 +93,10 @@ public final class ProgramCommands {
         }
         List<NodeId> ids = MemberPrograms.idsOf(status);
         return members.common(name, ids)
-                .map(
-                        program ->
-                                LimitedCall.wakeUp(
-                                        new KvCommand.Run(program, List.of(), limits, ids),
-                                        changedBytesMax));
+                .map(program ->
+                        LimitedCall.wakeUp(
+                                new KvCommand.Run(program, List.of(), limits, ids),
+                                changedBytesMax));
     }
 
     private CompletionStage<KvCommand.Run> attempt(ProgramCall call, long startNanos) {

@@ -91,10 +91,9 @@ public final class StateResumption implements NodeService {
         }
         return database.execute(
                         RestoredState.resume(nowMillis.getAsLong(), limits), Optional.empty())
-                .thenApply(
-                        version -> {
-                            LOG.info("the restored cluster continues at version {}", version);
-                            return RecurringTask.IDLE;
-                        });
+                .thenApply(version -> {
+                    LOG.info("the restored cluster continues at version {}", version);
+                    return RecurringTask.IDLE;
+                });
     }
 }

@@ -61,12 +61,11 @@ public final class StateUpgrade implements NodeService {
 
     @Override
     public void start() {
-        store.addListener(
-                () -> {
-                    if (!store.isUpgraded() && isDue()) {
-                        task.runWithin(PAUSE_MILLIS);
-                    }
-                });
+        store.addListener(() -> {
+            if (!store.isUpgraded() && isDue()) {
+                task.runWithin(PAUSE_MILLIS);
+            }
+        });
     }
 
     private boolean isDue() {
@@ -89,13 +88,12 @@ public final class StateUpgrade implements NodeService {
         return database.execute(
                         new KvCommand.Run(VersionedStore.UPGRADE, List.of(), limits, members),
                         Optional.empty())
-                .thenApply(
-                        version -> {
-                            LOG.info(
-                                    "the state has format {} from version {} on; older builds cannot read it",
-                                    VersionedStore.UPGRADE.version(),
-                                    version);
-                            return RecurringTask.IDLE;
-                        });
+                .thenApply(version -> {
+                    LOG.info(
+                            "the state has format {} from version {} on; older builds cannot read it",
+                            VersionedStore.UPGRADE.version(),
+                            version);
+                    return RecurringTask.IDLE;
+                });
     }
 }

@@ -75,12 +75,11 @@ public final class WakeUps implements NodeService {
                         .filter(wake -> wake.getValue() <= now)
                         .map(Map.Entry::getKey)
                         .sorted()
-                        .flatMap(
-                                program ->
-                                        commands
-                                                .wakeUp(program)
-                                                .map(command -> propose(program, command))
-                                                .stream())
+                        .flatMap(program ->
+                                commands
+                                        .wakeUp(program)
+                                        .map(command -> propose(program, command))
+                                        .stream())
                         .toArray(CompletableFuture<?>[]::new);
         return proposed.length == 0
                 ? Optional.empty()
@@ -89,16 +88,14 @@ public final class WakeUps implements NodeService {
 
     private CompletableFuture<Long> propose(String program, KvCommand.Run command) {
         return gate.pass(() -> database.execute(command, Optional.empty()))
-                .whenComplete(
-                        (version, failure) -> {
-                            if (failure != null
-                                    && failure.getCause() instanceof KvException rejected) {
-                                LOG.warn(
-                                        "the wake-up of program '{}' failed, and runs again: {}",
-                                        program,
-                                        rejected.getMessage());
-                            }
-                        })
+                .whenComplete((version, failure) -> {
+                    if (failure != null && failure.getCause() instanceof KvException rejected) {
+                        LOG.warn(
+                                "the wake-up of program '{}' failed, and runs again: {}",
+                                program,
+                                rejected.getMessage());
+                    }
+                })
                 .toCompletableFuture();
     }
 }

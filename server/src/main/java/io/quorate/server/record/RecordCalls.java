@@ -87,11 +87,10 @@ public final class RecordCalls {
                         .addArguments(body.toByteString())
                         .build();
         return onLoop(() -> retrying.write(call))
-                .thenApply(
-                        reply ->
-                                reply.isEmpty()
-                                        ? OptionalLong.empty()
-                                        : OptionalLong.of(reply.asReadOnlyByteBuffer().getLong()));
+                .thenApply(reply ->
+                        reply.isEmpty()
+                                ? OptionalLong.empty()
+                                : OptionalLong.of(reply.asReadOnlyByteBuffer().getLong()));
     }
 
     /** Completes once each member has applied all earlier changes, or has failed to answer. */

@@ -169,12 +169,11 @@ public final class NodeRepair {
     private void repairLog(ConsensusError.Corrupt damage, OptionalLong applied) {
         try {
             files().repair(damage, applied, config.members(), parts, report::progress)
-                    .ifPresent(
-                            took ->
-                                    report.repaired(
-                                            damage.file()
-                                                    + " was damaged or missing, and the repair took "
-                                                    + took));
+                    .ifPresent(took ->
+                            report.repaired(
+                                    damage.file()
+                                            + " was damaged or missing, and the repair took "
+                                            + took));
         } catch (ConsensusException e) {
             if (e.error() instanceof ConsensusError.Corrupt cause && !cause.equals(damage)) {
                 throw new ConsensusException(
@@ -230,11 +229,10 @@ public final class NodeRepair {
             }
             mark.take()
                     .filter(file -> report.isEmpty())
-                    .ifPresent(
-                            file ->
-                                    report.repaired(
-                                            file
-                                                    + " was damaged or missing, and all files in use are intact again"));
+                    .ifPresent(file ->
+                            report.repaired(
+                                    file
+                                            + " was damaged or missing, and all files in use are intact again"));
         } catch (IOException e) {
             LOG.warn("node {} cannot clean up after its repair", config.self(), e);
         }

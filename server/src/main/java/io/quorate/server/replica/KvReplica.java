@@ -140,16 +140,15 @@ public final class KvReplica implements NodeInfoPart {
                                         group.clocks())));
         consensus
                 .switchable()
-                .ifPresent(
-                        engine ->
-                                status().add(
-                                                services.add(
-                                                        new SnapshotWatch(
-                                                                config.self(),
-                                                                engine,
-                                                                log.orElseThrow(),
-                                                                state.store,
-                                                                scheduler))));
+                .ifPresent(engine ->
+                        status().add(
+                                        services.add(
+                                                new SnapshotWatch(
+                                                        config.self(),
+                                                        engine,
+                                                        log.orElseThrow(),
+                                                        state.store,
+                                                        scheduler))));
     }
 
     /** Gives the replica a front end for each protocol. Call it once, before the start. */

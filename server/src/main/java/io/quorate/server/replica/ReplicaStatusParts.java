@@ -116,10 +116,8 @@ final class ReplicaStatusParts implements NodeInfoPart {
                         () ->
                                 consensus
                                         .group()
-                                        .map(
-                                                present ->
-                                                        ClusterHealth.downAfter(
-                                                                present.engineSettings()))
+                                        .map(present ->
+                                                ClusterHealth.downAfter(present.engineSettings()))
                                         .orElse(Duration.ofMillis(Long.MAX_VALUE)),
                         home.node().transport(),
                         scheduler);

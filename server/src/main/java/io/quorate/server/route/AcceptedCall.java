@@ -108,14 +108,13 @@ final class AcceptedCall implements Tunnel.Listener {
     }
 
     private void sendLast(RelayedAnswer.Builder answer) {
-        Burst.run(
-                () -> {
-                    send(answer);
-                    isAnswered = true;
-                    if (tunnel.isReady()) {
-                        end();
-                    }
-                });
+        Burst.run(() -> {
+            send(answer);
+            isAnswered = true;
+            if (tunnel.isReady()) {
+                end();
+            }
+        });
     }
 
     private void send(RelayedAnswer.Builder answer) {

@@ -23,11 +23,9 @@ final class CallerCodec {
                 .ifPresent(
                         address -> encoded.setAddress(ByteString.copyFrom(address.getAddress())));
         caller.certificate()
-                .ifPresent(
-                        names ->
-                                encoded.setSubject(
-                                                ByteString.copyFrom(names.subject().getEncoded()))
-                                        .addAllUris(names.uris()));
+                .ifPresent(names ->
+                        encoded.setSubject(ByteString.copyFrom(names.subject().getEncoded()))
+                                .addAllUris(names.uris()));
         caller.token().map(KvToken::secret).ifPresent(encoded::setToken);
         caller.patience().map(TimeUnit.NANOSECONDS::convert).ifPresent(encoded::setPatienceNanos);
         caller.history().ifPresent(encoded::setHistory);
@@ -42,11 +40,10 @@ final class CallerCodec {
         return new KvCaller(
                 when(caller.hasAddress(), caller.getAddress()).map(CallerCodec::address),
                 when(caller.hasSubject(), caller.getSubject())
-                        .map(
-                                subject ->
-                                        new CertificateNames(
-                                                new X500Principal(subject.toByteArray()),
-                                                caller.getUrisList())),
+                        .map(subject ->
+                                new CertificateNames(
+                                        new X500Principal(subject.toByteArray()),
+                                        caller.getUrisList())),
                 when(caller.hasToken(), caller.getToken()).map(KvToken::shown),
                 caller.getForwarded(),
                 when(caller.hasPatienceNanos(), caller.getPatienceNanos()).map(Duration::ofNanos),

@@ -72,11 +72,8 @@ public final class NamespaceAddresses {
     String withPort(String address, int port, NodeId node) {
         int own = port + offset(node, members());
         return HostPort.findLenient(address)
-                .map(
-                        at ->
-                                (at.host().contains(":") ? "[" + at.host() + "]" : at.host())
-                                        + ":"
-                                        + own)
+                .map(at ->
+                        (at.host().contains(":") ? "[" + at.host() + "]" : at.host()) + ":" + own)
                 .orElse("");
     }
 
@@ -92,10 +89,8 @@ public final class NamespaceAddresses {
         boolean isShared =
                 host.map(HostPort::isLoopback).orElse(true)
                         || members.stream()
-                                .anyMatch(
-                                        other ->
-                                                !other.id().equals(node)
-                                                        && hostOf(other).equals(host));
+                                .anyMatch(other ->
+                                        !other.id().equals(node) && hostOf(other).equals(host));
         return isShared ? node.value() - 1 : 0;
     }
 

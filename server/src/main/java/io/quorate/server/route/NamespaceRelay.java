@@ -75,13 +75,8 @@ final class NamespaceRelay implements NodeService {
                 () ->
                         hasGivenUp.getAsBoolean()
                                 || scheduler.nanoTime() - startNanos > patienceNanos;
-        return new RelayedCalls(
-                method ->
-                        open(
-                                namespace,
-                                protocol,
-                                caller,
-                                method.isStream() ? hasGivenUp : isAbandoned));
+        return new RelayedCalls(method ->
+                open(namespace, protocol, caller, method.isStream() ? hasGivenUp : isAbandoned));
     }
 
     private Optional<String> accept(ByteString encoded, Tunnel tunnel) {

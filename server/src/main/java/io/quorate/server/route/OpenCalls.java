@@ -40,15 +40,14 @@ final class OpenCalls {
                         hasEnded
                                 ? CompletableFuture.failedStage(stopped(false))
                                 : service.call(method, request);
-                served.whenComplete(
-                        (reply, failure) -> {
-                            calls.remove(call);
-                            if (failure == null) {
-                                answer.complete(reply);
-                            } else {
-                                answer.completeExceptionally(failure);
-                            }
-                        });
+                served.whenComplete((reply, failure) -> {
+                    calls.remove(call);
+                    if (failure == null) {
+                        answer.complete(reply);
+                    } else {
+                        answer.completeExceptionally(failure);
+                    }
+                });
                 return answer;
             }
 
@@ -74,21 +73,19 @@ final class OpenCalls {
     /** Fails the streams and all later calls, and the running calls after a time. Blocks. */
     void end(long graceMillis) {
         hasEnded = true;
-        streams.forEach(
-                stream -> {
-                    stream.fail(stopped(false));
-                    stream.cancel();
-                });
+        streams.forEach(stream -> {
+            stream.fail(stopped(false));
+            stream.cancel();
+        });
         CompletableFuture.allOf(
                         calls.stream().map(OpenCall::answer).toArray(CompletableFuture<?>[]::new))
                 .exceptionally(failure -> null)
                 .completeOnTimeout(null, graceMillis, TimeUnit.MILLISECONDS)
                 .join();
-        calls.forEach(
-                call ->
-                        call.answer()
-                                .completeExceptionally(
-                                        RelayedCalls.unanswered(call.method(), stopped(true))));
+        calls.forEach(call ->
+                call.answer()
+                        .completeExceptionally(
+                                RelayedCalls.unanswered(call.method(), stopped(true))));
     }
 
     /** Calls its sink one thread at a time, and without a lock: a sink may call the stream. */
@@ -108,12 +105,11 @@ final class OpenCalls {
 
         @Override
         public void send(A reply) {
-            inTurn.execute(
-                    () -> {
-                        if (streams.contains(this)) {
-                            sink.send(reply);
-                        }
-                    });
+            inTurn.execute(() -> {
+                if (streams.contains(this)) {
+                    sink.send(reply);
+                }
+            });
         }
 
         @Override
@@ -127,12 +123,11 @@ final class OpenCalls {
         }
 
         private void last(Runnable call) {
-            inTurn.execute(
-                    () -> {
-                        if (streams.remove(this)) {
-                            call.run();
-                        }
-                    });
+            inTurn.execute(() -> {
+                if (streams.remove(this)) {
+                    call.run();
+                }
+            });
         }
 
         @Override

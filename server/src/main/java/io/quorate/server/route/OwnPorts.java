@@ -143,22 +143,17 @@ public final class OwnPorts implements NodeService, StatusPart {
     private Set<Binding> wanted() {
         Set<Binding> wanted = new LinkedHashSet<>();
         for (Namespace namespace : catalog.known().getNamespacesList()) {
-            byProtocol.forEach(
-                    (protocol, shared) -> {
-                        if (namespace.containsPorts(protocol)) {
-                            String address =
-                                    addresses.withPort(
-                                            shared.context().address(),
-                                            namespace.getPortsOrThrow(protocol),
-                                            self);
-                            wanted.add(
-                                    new Binding(
-                                            namespace.getName(),
-                                            namespace.getId(),
-                                            protocol,
-                                            address));
-                        }
-                    });
+            byProtocol.forEach((protocol, shared) -> {
+                if (namespace.containsPorts(protocol)) {
+                    String address =
+                            addresses.withPort(
+                                    shared.context().address(),
+                                    namespace.getPortsOrThrow(protocol),
+                                    self);
+                    wanted.add(
+                            new Binding(namespace.getName(), namespace.getId(), protocol, address));
+                }
+            });
         }
         return wanted;
     }

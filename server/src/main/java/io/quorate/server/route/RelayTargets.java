@@ -58,13 +58,10 @@ final class RelayTargets {
     boolean takeWrites(Namespace namespace, String protocol) {
         return servingHere(namespace, protocol)
                 .map(ServedReplica::takesWrites)
-                .orElseGet(
-                        () ->
-                                nodes.stream()
-                                        .anyMatch(
-                                                node ->
-                                                        prospect(node, namespace, protocol)
-                                                                == Prospect.LEADS));
+                .orElseGet(() ->
+                        nodes.stream()
+                                .anyMatch(node ->
+                                        prospect(node, namespace, protocol) == Prospect.LEADS));
     }
 
     private Optional<ServedReplica> servingHere(Namespace namespace, String protocol) {

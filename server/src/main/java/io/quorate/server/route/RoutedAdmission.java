@@ -42,10 +42,8 @@ record RoutedAdmission(Router router, String protocol, KvAdmission ofDefault)
         }
         // The gate of default refuses a caller of another namespace as it does wrong credentials.
         return router.serviceOf(namespace, protocol, caller, method, hasGivenUp)
-                .orElseGet(
-                        () ->
-                                ofDefault.servedTo(
-                                        caller.inNamespace(namespace), method, hasGivenUp));
+                .orElseGet(() ->
+                        ofDefault.servedTo(caller.inNamespace(namespace), method, hasGivenUp));
     }
 
     private KvService byLogin(KvCaller caller, BooleanSupplier hasGivenUp) {

@@ -72,11 +72,9 @@ public final class Router implements NamespaceRouter {
         return entry(namespace)
                 .filter(Namespace::getReady)
                 .map(entry -> relay.orElseThrow().open(entry, protocol, caller, () -> false))
-                .orElseGet(
-                        () ->
-                                new RefusedTunnel(
-                                        absence(namespace, caller)
-                                                .orElseGet(Router::wrongCredentials)));
+                .orElseGet(() ->
+                        new RefusedTunnel(
+                                absence(namespace, caller).orElseGet(Router::wrongCredentials)));
     }
 
     private static KvFailure wrongCredentials() {
@@ -115,10 +113,9 @@ public final class Router implements NamespaceRouter {
         }
         return Optional.of(
                 local.flatMap(replica -> replica.servedIfServing(caller, method, hasGivenUp))
-                        .orElseGet(
-                                () ->
-                                        relay.orElseThrow()
-                                                .calls(entry.get(), protocol, caller, hasGivenUp)));
+                        .orElseGet(() ->
+                                relay.orElseThrow()
+                                        .calls(entry.get(), protocol, caller, hasGivenUp)));
     }
 
     /** Empty while the cluster has no further namespaces, and for a caller of an unknown one. */

@@ -165,12 +165,9 @@ public final class ServedReplica implements KvFrontEnd, KvAdmission {
     @Override
     public List<FrontEndGauge> gauges() {
         return port.gauges().stream()
-                .map(
-                        gauge ->
-                                new FrontEndGauge(
-                                        gauge.name(),
-                                        gauge.description(),
-                                        () -> valueOf(gauge.name())))
+                .map(gauge ->
+                        new FrontEndGauge(
+                                gauge.name(), gauge.description(), () -> valueOf(gauge.name())))
                 .toList();
     }
 

@@ -66,14 +66,13 @@ public final class DifferingSettings implements NodeInfoPart, StatusPart {
         Map<String, String> own = own(status);
         for (Member member : status.membership().members()) {
             firstDifference(status.node(), own, member.id())
-                    .ifPresent(
-                            problem ->
-                                    StatusPart.concern(
-                                            reply,
-                                            ConcernKind.SETTINGS_DIFFER,
-                                            problem,
-                                            "give all nodes the value that the cluster has run with, and restart those that you change",
-                                            ""));
+                    .ifPresent(problem ->
+                            StatusPart.concern(
+                                    reply,
+                                    ConcernKind.SETTINGS_DIFFER,
+                                    problem,
+                                    "give all nodes the value that the cluster has run with, and restart those that you change",
+                                    ""));
         }
     }
 
@@ -82,9 +81,8 @@ public final class DifferingSettings implements NodeInfoPart, StatusPart {
         return own.keySet().stream()
                 .filter(key -> theirs.containsKey(key) && !theirs.get(key).equals(own.get(key)))
                 .findFirst()
-                .map(
-                        key ->
-                                "%s is '%s' at node %s, but '%s' at node %s"
-                                        .formatted(key, own.get(key), self, theirs.get(key), peer));
+                .map(key ->
+                        "%s is '%s' at node %s, but '%s' at node %s"
+                                .formatted(key, own.get(key), self, theirs.get(key), peer));
     }
 }

@@ -99,18 +99,17 @@ public final class OpenPorts implements StatusPart {
 
     @Override
     public void addTo(StatusReply.Builder status) {
-        byProtocol.forEach(
-                (protocol, port) -> {
-                    FrontEndStatus.Builder frontEnd =
-                            status.addFrontEndsBuilder()
-                                    .setProtocol(protocol)
-                                    .setAddress(port.address())
-                                    .setTls(config.clients().tls().isPresent())
-                                    .setOpen(isOpen())
-                                    .setCalls(port.calls().sum());
-                    port.frontEnd().requestBytesMax().ifPresent(frontEnd::setRequestBytesMax);
-                    port.frontEnd().openConnections().ifPresent(frontEnd::setConnections);
-                });
+        byProtocol.forEach((protocol, port) -> {
+            FrontEndStatus.Builder frontEnd =
+                    status.addFrontEndsBuilder()
+                            .setProtocol(protocol)
+                            .setAddress(port.address())
+                            .setTls(config.clients().tls().isPresent())
+                            .setOpen(isOpen())
+                            .setCalls(port.calls().sum());
+            port.frontEnd().requestBytesMax().ifPresent(frontEnd::setRequestBytesMax);
+            port.frontEnd().openConnections().ifPresent(frontEnd::setConnections);
+        });
         page().ifPresent(status::setPage);
     }
 }

@@ -135,11 +135,10 @@ public final class ServingCheck {
     private boolean isInContact(EngineStatus status, NodeId leader) {
         return status.peers().stream().noneMatch(peer -> peer.id().equals(leader) && isSilent(peer))
                 && transport.links().stream()
-                        .noneMatch(
-                                link ->
-                                        link.peer().equals(leader)
-                                                && !link.connected()
-                                                && link.lostMillis() >= 0);
+                        .noneMatch(link ->
+                                link.peer().equals(leader)
+                                        && !link.connected()
+                                        && link.lostMillis() >= 0);
     }
 
     private boolean isSilent(EngineStatus.Peer peer) {

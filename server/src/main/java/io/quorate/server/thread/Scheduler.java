@@ -57,13 +57,12 @@ public interface Scheduler {
 
     private Runnable repeating(long periodMillis, Runnable task, Executor executor) {
         return () ->
-                executor.execute(
-                        () -> {
-                            try {
-                                task.run();
-                            } finally {
-                                afterPeriod(periodMillis, repeating(periodMillis, task, executor));
-                            }
-                        });
+                executor.execute(() -> {
+                    try {
+                        task.run();
+                    } finally {
+                        afterPeriod(periodMillis, repeating(periodMillis, task, executor));
+                    }
+                });
     }
 }

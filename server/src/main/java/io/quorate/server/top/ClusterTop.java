@@ -118,13 +118,11 @@ public final class ClusterTop {
 
     private Optional<LargestKeys> scanOf(RequestMeter meter) {
         return meter.storedKeys()
-                .map(
-                        keys ->
-                                scans.computeIfAbsent(
-                                        meter.protocol(),
-                                        absent ->
-                                                new LargestKeys(
-                                                        keys, store::appliedPosition, scheduler)));
+                .map(keys ->
+                        scans.computeIfAbsent(
+                                meter.protocol(),
+                                absent ->
+                                        new LargestKeys(keys, store::appliedPosition, scheduler)));
     }
 
     private TopReply storedKeys(boolean withKeys) {
@@ -136,16 +134,15 @@ public final class ClusterTop {
         TopReply.Builder reply = TopReply.newBuilder();
         for (RequestMeter meter : meters.all()) {
             scanOf(meter)
-                    .ifPresent(
-                            scan -> {
-                                TopStoredKeys.Builder stored =
-                                        reply.addStoredBuilder().setProtocol(meter.protocol());
-                                Optional.ofNullable(known.get(meter.protocol()))
-                                        .ifPresent(stored::setCount);
-                                if (withKeys) {
-                                    addLargest(stored, scan.found());
-                                }
-                            });
+                    .ifPresent(scan -> {
+                        TopStoredKeys.Builder stored =
+                                reply.addStoredBuilder().setProtocol(meter.protocol());
+                        Optional.ofNullable(known.get(meter.protocol()))
+                                .ifPresent(stored::setCount);
+                        if (withKeys) {
+                            addLargest(stored, scan.found());
+                        }
+                    });
         }
         return reply.build();
     }

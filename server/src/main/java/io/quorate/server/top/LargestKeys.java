@@ -104,18 +104,14 @@ final class LargestKeys {
         long startNanos = scheduler.nanoTime();
         CompletableFuture.completedStage(cursor)
                 .thenCompose(keys::page)
-                .whenComplete(
-                        (page, failure) ->
-                                scheduler.after(
-                                        0,
-                                        () -> {
-                                            if (onPage(
-                                                    scan,
-                                                    page,
-                                                    scheduler.nanoTime() - startNanos)) {
-                                                scan.ended.complete(null);
-                                            }
-                                        }));
+                .whenComplete((page, failure) ->
+                        scheduler.after(
+                                0,
+                                () -> {
+                                    if (onPage(scan, page, scheduler.nanoTime() - startNanos)) {
+                                        scan.ended.complete(null);
+                                    }
+                                }));
     }
 
     /**

@@ -48,20 +48,15 @@ final class TopReplies {
                 Math.max(reply.getSpanMillis(), TimeUnit.NANOSECONDS.toMillis(load.nanos())));
         reply.setSampled(reply.getSampled() || load.isSampled());
         load.commands()
-                .forEach(
-                        (command, tally) ->
-                                reply.addCommands(
-                                        load(Subjects.ofCommand(protocol, command), tally)));
+                .forEach((command, tally) ->
+                        reply.addCommands(load(Subjects.ofCommand(protocol, command), tally)));
         if (reply.getWithKeys()) {
             load.clients()
-                    .forEach(
-                            (client, tally) ->
-                                    reply.addClients(
-                                            load(Subjects.ofClient(protocol, client), tally)));
+                    .forEach((client, tally) ->
+                            reply.addClients(load(Subjects.ofClient(protocol, client), tally)));
             load.keys()
-                    .forEach(
-                            (key, tally) ->
-                                    reply.addKeys(load(Subjects.ofKey(protocol, key), tally)));
+                    .forEach((key, tally) ->
+                            reply.addKeys(load(Subjects.ofKey(protocol, key), tally)));
         }
     }
 
@@ -139,12 +134,11 @@ final class TopReplies {
     /** Every node reports a culprit; the one that has its client knows most. */
     private static Collection<TopSlowRequest> onceEach(List<TopSlowRequest> culprits) {
         Map<Long, TopSlowRequest> byPosition = new HashMap<>();
-        culprits.forEach(
-                culprit ->
-                        byPosition.merge(
-                                culprit.getPosition(),
-                                culprit,
-                                (one, other) -> one.getNode() != 0 ? one : other));
+        culprits.forEach(culprit ->
+                byPosition.merge(
+                        culprit.getPosition(),
+                        culprit,
+                        (one, other) -> one.getNode() != 0 ? one : other));
         return byPosition.values();
     }
 

@@ -121,10 +121,9 @@ public final class EngineTrial {
         List<Member> all = new ArrayList<>(first);
         for (Member member : second) {
             if (first.stream()
-                    .noneMatch(
-                            known ->
-                                    known.id().equals(member.id())
-                                            || known.address().equals(member.address()))) {
+                    .noneMatch(known ->
+                            known.id().equals(member.id())
+                                    || known.address().equals(member.address()))) {
                 all.add(member);
             }
         }

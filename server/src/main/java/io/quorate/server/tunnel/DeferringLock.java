@@ -9,11 +9,10 @@ final class DeferringLock {
     private List<Runnable> deferred = new ArrayList<>();
 
     void run(Runnable change) {
-        test(
-                () -> {
-                    change.run();
-                    return true;
-                });
+        test(() -> {
+            change.run();
+            return true;
+        });
     }
 
     boolean test(BooleanSupplier change) {

@@ -68,23 +68,21 @@ final class TunnelEnd implements Tunnel {
 
     @Override
     public void start(Listener receiver) {
-        lock.run(
-                () -> {
-                    listener = receiver;
-                    search.ifPresent(each -> each.resume(this));
-                    deliverSoon();
-                });
+        lock.run(() -> {
+            listener = receiver;
+            search.ifPresent(each -> each.resume(this));
+            deliverSoon();
+        });
     }
 
     @Override
     public void send(Bytes message) {
-        lock.run(
-                () -> {
-                    if (isOpen()) {
-                        outbox.add(id, message);
-                        wake();
-                    }
-                });
+        lock.run(() -> {
+            if (isOpen()) {
+                outbox.add(id, message);
+                wake();
+            }
+        });
     }
 
     boolean isOpen() {
@@ -93,20 +91,18 @@ final class TunnelEnd implements Tunnel {
 
     @Override
     public boolean isReady() {
-        return lock.test(
-                () -> {
-                    awaitsReady |= !outbox.isReady();
-                    return outbox.isReady();
-                });
+        return lock.test(() -> {
+            awaitsReady |= !outbox.isReady();
+            return outbox.isReady();
+        });
     }
 
     @Override
     public void setReading(boolean reads) {
-        lock.run(
-                () -> {
-                    isReading = reads;
-                    deliverSoon();
-                });
+        lock.run(() -> {
+            isReading = reads;
+            deliverSoon();
+        });
     }
 
     @Override
@@ -267,11 +263,8 @@ final class TunnelEnd implements Tunnel {
                 event.run();
             } catch (RuntimeException e) {
                 LOG.error("a relayed client could not be served", e);
-                lock.run(
-                        () ->
-                                abort(
-                                        KvErrorCode.INTERNAL,
-                                        "a relayed message could not be handled"));
+                lock.run(() ->
+                        abort(KvErrorCode.INTERNAL, "a relayed message could not be handled"));
             }
         }
     }

@@ -108,15 +108,10 @@ public final class Tunnels {
         }
         Optional<Session> session =
                 network.bootOf(node)
-                        .map(
-                                boot ->
-                                        begin(
-                                                new Session.Id(
-                                                        node,
-                                                        true,
-                                                        network.boot(),
-                                                        boot,
-                                                        ++lastSession)));
+                        .map(boot ->
+                                begin(
+                                        new Session.Id(
+                                                node, true, network.boot(), boot, ++lastSession)));
         session.ifPresent(begun -> opened.put(node, begun));
         return session;
     }
@@ -212,11 +207,10 @@ public final class Tunnels {
             acceptor.accept(destination, end).ifPresent(why -> lock.run(() -> end.refuse(why)));
         } catch (RuntimeException e) {
             LOG.error("a relayed client could not be accepted", e);
-            lock.run(
-                    () ->
-                            end.abort(
-                                    KvErrorCode.INTERNAL,
-                                    "the node with the replica could not accept the client"));
+            lock.run(() ->
+                    end.abort(
+                            KvErrorCode.INTERNAL,
+                            "the node with the replica could not accept the client"));
         }
     }
 
@@ -260,15 +254,14 @@ public final class Tunnels {
 
     /** Fails all tunnels at both ends, and all later ones. */
     public void close() {
-        lock.run(
-                () -> {
-                    isClosed = true;
-                    opened.clear();
-                    for (Session.Id id : List.copyOf(sessions.keySet())) {
-                        reset(id);
-                        end(id, "this node stops");
-                    }
-                    tick();
-                });
+        lock.run(() -> {
+            isClosed = true;
+            opened.clear();
+            for (Session.Id id : List.copyOf(sessions.keySet())) {
+                reset(id);
+                end(id, "this node stops");
+            }
+            tick();
+        });
     }
 }

@@ -167,10 +167,9 @@ public final class CallerLookup {
         UserIndex users = stored.get();
         if (caller.token().isEmpty()) {
             return caller.certificate()
-                    .flatMap(
-                            names ->
-                                    users.withCertificate(
-                                            storedName(UserIndex.commonName(names.subject()))));
+                    .flatMap(names ->
+                            users.withCertificate(
+                                    storedName(UserIndex.commonName(names.subject()))));
         }
         String token = caller.token().get();
         return token.startsWith(UserIndex.ANY_PASSWORD)
@@ -193,11 +192,10 @@ public final class CallerLookup {
                 : inFile(caller)
                         .or(() -> inStore(caller))
                         .filter(Rights::isOperator)
-                        .map(
-                                rights ->
-                                        rights.asVisitor(
-                                                NamespacePrefix.add(
-                                                        NamespaceRouter.DEFAULT, rights.user())));
+                        .map(rights ->
+                                rights.asVisitor(
+                                        NamespacePrefix.add(
+                                                NamespaceRouter.DEFAULT, rights.user())));
     }
 
     /** The token, without the prefix, for a login that needs no slow hash. */
@@ -243,14 +241,9 @@ public final class CallerLookup {
                 ? inCluster.flatMap(rights -> users.anonymous()).map(Rights::asTenant)
                 : inCluster
                         .filter(rights -> rights.has(KvRole.ADMIN))
-                        .flatMap(
-                                rights ->
-                                        users.anonymous()
-                                                .map(
-                                                        own ->
-                                                                rights.isOperator()
-                                                                        ? own
-                                                                        : own.asTenant()));
+                        .flatMap(rights ->
+                                users.anonymous()
+                                        .map(own -> rights.isOperator() ? own : own.asTenant()));
     }
 
     public boolean admitsAnonymous() {
@@ -316,9 +309,8 @@ public final class CallerLookup {
         return counted.role()
                 .map(role -> isConfined ? KvRole.WRITE : role)
                 .map(role -> Users.Finding.of(new User(counted.user(), Role.valueOf(role.name()))))
-                .orElseGet(
-                        () ->
-                                Users.Finding.nobody(
-                                        counted.refusal().orElseThrow().detail().getMessage()));
+                .orElseGet(() ->
+                        Users.Finding.nobody(
+                                counted.refusal().orElseThrow().detail().getMessage()));
     }
 }

@@ -65,9 +65,8 @@ record LastOperator(Optional<Users> file, boolean takesCertificates, Instant now
                 || (user.getByCertificate() && takesCertificates)
                 || user.getSecrets().getPasswordsCount() > 0
                 || user.getSecrets().getTokensList().stream()
-                        .anyMatch(
-                                token ->
-                                        token.getUntilMillis() == 0
-                                                || time.toEpochMilli() < token.getUntilMillis());
+                        .anyMatch(token ->
+                                token.getUntilMillis() == 0
+                                        || time.toEpochMilli() < token.getUntilMillis());
     }
 }

@@ -179,9 +179,8 @@ final class Logins {
                 byAddress
                         .computeIfAbsent(address, same -> new Turns())
                         .take(namespace, () -> ofNode.take(namespace, task));
-        hashed.whenComplete(
-                (token, failure) ->
-                        scheduler.after(0, () -> byAddress.values().removeIf(Turns::isIdle)));
+        hashed.whenComplete((token, failure) ->
+                scheduler.after(0, () -> byAddress.values().removeIf(Turns::isIdle)));
         return hashed;
     }
 
@@ -193,11 +192,10 @@ final class Logins {
             return CompletableFuture.completedFuture(token);
         }
         return hash.of(secrets, attempt.sha256(), () -> isTooLate(attempt))
-                .thenApply(
-                        derived -> {
-                            known.put(fingerprint, derived);
-                            return derived;
-                        });
+                .thenApply(derived -> {
+                    known.put(fingerprint, derived);
+                    return derived;
+                });
     }
 
     /** The token is null if the attempt was not hashed, which must pause the queue too. */

@@ -91,11 +91,10 @@ public final class NamespaceLookup {
         }
         Caller shown = CallerLookup.of(caller);
         return byFile(shown)
-                .or(
-                        () ->
-                                caller.token().isPresent()
-                                        ? byToken(caller.token().get().secret())
-                                        : caller.certificate().flatMap(this::byCertificate))
+                .or(() ->
+                        caller.token().isPresent()
+                                ? byToken(caller.token().get().secret())
+                                : caller.certificate().flatMap(this::byCertificate))
                 .orElse(DEFAULT);
     }
 

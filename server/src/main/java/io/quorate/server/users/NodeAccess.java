@@ -129,15 +129,13 @@ public final class NodeAccess implements AccessControl, NodeService {
         CompletionStage<Void> confirmed =
                 isCurrent() ? CompletableFuture.completedFuture(null) : stored.tryToConfirm();
         return confirmed
-                .thenCompose(
-                        tried -> {
-                            boolean wasCurrent = isCurrent();
-                            return check(caller, name, password, hasOnlyPassword)
-                                    .exceptionally(
-                                            failure -> {
-                                                throw refusal(from, name, failure, wasCurrent);
-                                            });
-                        })
+                .thenCompose(tried -> {
+                    boolean wasCurrent = isCurrent();
+                    return check(caller, name, password, hasOnlyPassword)
+                            .exceptionally(failure -> {
+                                throw refusal(from, name, failure, wasCurrent);
+                            });
+                })
                 .thenApply(callers.prefixes()::addTo);
     }
 
@@ -177,11 +175,10 @@ public final class NodeAccess implements AccessControl, NodeService {
                         caller.address(),
                         account,
                         password.slice(namespace.length() + 1, password.size()))
-                .exceptionallyCompose(
-                        failure ->
-                                isWrong(failure)
-                                        ? logins.check(caller.address(), account, password)
-                                        : CompletableFuture.failedFuture(failure));
+                .exceptionallyCompose(failure ->
+                        isWrong(failure)
+                                ? logins.check(caller.address(), account, password)
+                                : CompletableFuture.failedFuture(failure));
     }
 
     /** A name that no user has is left out, since it may be a password in the wrong field. */

@@ -105,14 +105,13 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
         long ofPeers = peers.usersRevision();
         return read.get()
                 .thenApply(StoredUsers::tableOf)
-                .thenApply(
-                        table -> {
-                            adopt(table);
-                            if (confirmedFor.getAndAccumulate(ofPeers, Math::max) == NEVER) {
-                                listener.run();
-                            }
-                            return table;
-                        })
+                .thenApply(table -> {
+                    adopt(table);
+                    if (confirmedFor.getAndAccumulate(ofPeers, Math::max) == NEVER) {
+                        listener.run();
+                    }
+                    return table;
+                })
                 .thenCompose(table -> tryDefault().thenApply(tried -> table));
     }
 

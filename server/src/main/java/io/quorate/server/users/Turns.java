@@ -29,11 +29,10 @@ final class Turns {
         boolean isFirst;
         synchronized (this) {
             waiting.computeIfAbsent(namespace, same -> new ArrayDeque<>())
-                    .add(
-                            () -> {
-                                turn.complete(null);
-                                return result;
-                            });
+                    .add(() -> {
+                        turn.complete(null);
+                        return result;
+                    });
             isFirst = running == null;
             if (isFirst) {
                 running = namespace;

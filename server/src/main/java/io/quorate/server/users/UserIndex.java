@@ -82,18 +82,13 @@ public final class UserIndex {
 
     private void add(StoredUser user, Map<String, List<Grant>> policies) {
         Supplier<Rights> rights =
-                Suppliers.memoize(
-                        () ->
-                                Rights.of(
-                                        user,
-                                        user.getPoliciesList().stream()
-                                                .flatMap(
-                                                        name ->
-                                                                policies
-                                                                        .getOrDefault(
-                                                                                name, List.of())
-                                                                        .stream())
-                                                .toList()));
+                Suppliers.memoize(() ->
+                        Rights.of(
+                                user,
+                                user.getPoliciesList().stream()
+                                        .flatMap(name ->
+                                                policies.getOrDefault(name, List.of()).stream())
+                                        .toList()));
         Entry entry = new Entry(user, rights);
         byName.put(user.getName(), entry);
         for (ByteString digest : user.getSecrets().getPasswordsList()) {

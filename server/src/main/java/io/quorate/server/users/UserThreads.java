@@ -63,18 +63,17 @@ public final class UserThreads implements NodeService {
 
     /** As {@link #update}, and interrupts a step that takes long. */
     <T> CompletionStage<T> updateBriefly(Supplier<T> step) {
-        return update(
-                () -> {
-                    AtomicReference<@Nullable Thread> worker =
-                            new AtomicReference<>(Thread.currentThread());
-                    scheduler.after(EDIT_MILLIS_MAX, () -> end(worker, Thread::interrupt));
-                    try {
-                        return step.get();
-                    } finally {
-                        end(worker, thread -> {});
-                        Thread.interrupted();
-                    }
-                });
+        return update(() -> {
+            AtomicReference<@Nullable Thread> worker =
+                    new AtomicReference<>(Thread.currentThread());
+            scheduler.after(EDIT_MILLIS_MAX, () -> end(worker, Thread::interrupt));
+            try {
+                return step.get();
+            } finally {
+                end(worker, thread -> {});
+                Thread.interrupted();
+            }
+        });
     }
 
     /** Under the lock, so that no interrupt reaches the thread's next step. */

@@ -63,15 +63,13 @@ final class UserUpdates {
                     KvErrorCode.CONFLICT, "others keep changing the users; try again", false);
         }
         return untilStopped(stored::read, false)
-                .thenCompose(
-                        before ->
-                                untilStopped(() -> edited(who, before, edit), false)
-                                        .thenCompose(after -> store(who, before, after)))
-                .thenCompose(
-                        result ->
-                                result.isPresent()
-                                        ? CompletableFuture.completedStage(result.get())
-                                        : attempt(who, edit, number + 1));
+                .thenCompose(before ->
+                        untilStopped(() -> edited(who, before, edit), false)
+                                .thenCompose(after -> store(who, before, after)))
+                .thenCompose(result ->
+                        result.isPresent()
+                                ? CompletableFuture.completedStage(result.get())
+                                : attempt(who, edit, number + 1));
     }
 
     private CompletionStage<UserTable> edited(
@@ -101,14 +99,13 @@ final class UserUpdates {
             return CompletableFuture.completedStage(Optional.of(before));
         }
         return write(who, before, after)
-                .thenCompose(
-                        revision ->
-                                revision.isEmpty()
-                                        ? CompletableFuture.completedStage(Optional.empty())
-                                        : spread(
-                                                after.toBuilder()
-                                                        .setRevision(revision.getAsLong())
-                                                        .build()));
+                .thenCompose(revision ->
+                        revision.isEmpty()
+                                ? CompletableFuture.completedStage(Optional.empty())
+                                : spread(
+                                        after.toBuilder()
+                                                .setRevision(revision.getAsLong())
+                                                .build()));
     }
 
     private CompletionStage<Optional<UserTable>> spread(UserTable table) {
@@ -140,17 +137,15 @@ final class UserUpdates {
                                                 after.getRevision(),
                                                 after.toBuilder().clearRevision().build()),
                         true)
-                .whenComplete(
-                        (revision, failure) -> {
-                            for (UserChanges.Change change : changes) {
-                                if (failure != null) {
-                                    audit.recordAlways(who, event(change, KvFailure.of(failure)));
-                                } else if (revision.isPresent()) {
-                                    audit.recordAlways(
-                                            who, event(change, null).at(revision.getAsLong()));
-                                }
-                            }
-                        });
+                .whenComplete((revision, failure) -> {
+                    for (UserChanges.Change change : changes) {
+                        if (failure != null) {
+                            audit.recordAlways(who, event(change, KvFailure.of(failure)));
+                        } else if (revision.isPresent()) {
+                            audit.recordAlways(who, event(change, null).at(revision.getAsLong()));
+                        }
+                    }
+                });
     }
 
     private static AuditEvent event(UserChanges.Change change, @Nullable KvFailure failure) {
@@ -176,14 +171,13 @@ final class UserUpdates {
             fail.run();
         } else {
             call.get()
-                    .whenComplete(
-                            (value, failure) -> {
-                                if (failure == null) {
-                                    result.complete(value);
-                                } else {
-                                    result.completeExceptionally(failure);
-                                }
-                            });
+                    .whenComplete((value, failure) -> {
+                        if (failure == null) {
+                            result.complete(value);
+                        } else {
+                            result.completeExceptionally(failure);
+                        }
+                    });
         }
         return result;
     }

@@ -47,22 +47,20 @@ public final class WriteRoute {
         return dryRuns.service()
                 .call(KvMethod.WRITE, request)
                 .thenApply(reply -> Optional.<Finding>empty())
-                .exceptionallyCompose(
-                        failure -> {
-                            ErrorDetail why = KvFailure.of(failure).detail();
-                            return why.getLeader() == 0
-                                    ? CompletableFuture.completedFuture(refusal(why))
-                                    : askLeader(NodeId.of(why.getLeader()), request);
-                        });
+                .exceptionallyCompose(failure -> {
+                    ErrorDetail why = KvFailure.of(failure).detail();
+                    return why.getLeader() == 0
+                            ? CompletableFuture.completedFuture(refusal(why))
+                            : askLeader(NodeId.of(why.getLeader()), request);
+                });
     }
 
     private CompletionStage<Optional<Finding>> askLeader(NodeId leader, WriteRequest request) {
         return peers.call(leader, KvMethod.WRITE, request, TIMEOUT_NANOS)
-                .handle(
-                        (reply, failure) ->
-                                failure == null
-                                        ? Optional.empty()
-                                        : onFailure(leader, KvFailure.of(failure)));
+                .handle((reply, failure) ->
+                        failure == null
+                                ? Optional.empty()
+                                : onFailure(leader, KvFailure.of(failure)));
     }
 
     private Optional<Finding> onFailure(NodeId leader, KvFailure failure) {

@@ -195,14 +195,11 @@ class DataRulesTest {
             }
         }
         assertThat(allowed)
-                .filteredOn(
-                        name ->
-                                KvMethod.administration().stream()
-                                        .noneMatch(
-                                                method ->
-                                                        method.name().equals(name)
-                                                                && method.needs()
-                                                                        == KvRole.MONITOR))
+                .filteredOn(name ->
+                        KvMethod.administration().stream()
+                                .noneMatch(method ->
+                                        method.name().equals(name)
+                                                && method.needs() == KvRole.MONITOR))
                 .containsExactlyInAnyOrder(
                         "Status", "Statistics", "ClusterHealth", "Ping", "Top", "dry_run");
     }

@@ -57,10 +57,8 @@ class GuardedPinTest implements LocalDisk, PinnedPrograms {
 
     @Test
     void readsNothingForAReceiverThatHasGone() {
-        assertThatThrownBy(
-                        () ->
-                                new GuardedPin(this, () -> true, this)
-                                        .read("any", context -> "piece"))
+        assertThatThrownBy(() ->
+                        new GuardedPin(this, () -> true, this).read("any", context -> "piece"))
                 .hasMessageContaining("has gone");
     }
 }

@@ -44,10 +44,9 @@ class BackupServiceTest {
             try (KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
                 client.now().put("default", Bytes.utf8("k"), Bytes.utf8("v"));
 
-                TestNodes.await(
-                        () ->
-                                status(client).getConcernsList().stream()
-                                        .anyMatch(concern -> concern.getKind().equals("backup")));
+                TestNodes.await(() ->
+                        status(client).getConcernsList().stream()
+                                .anyMatch(concern -> concern.getKind().equals("backup")));
                 assertThat(ClusterVerdict.of(List.of(status(client)), Instant.now()).state())
                         .isEqualTo(ClusterVerdict.State.DEGRADED);
                 assertThat(status(client).getBackup().getAgeMillis()).isPositive();

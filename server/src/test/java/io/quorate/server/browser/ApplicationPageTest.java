@@ -57,14 +57,8 @@ class ApplicationPageTest {
                                         .start());
                 Replica replica = node.add(7, members, new Echo(id));
                 Group.of(replica)
-                        .addConcerns(
-                                () ->
-                                        List.of(
-                                                new Concern(
-                                                        "own",
-                                                        "a <b>bold</b> problem",
-                                                        "look",
-                                                        "")));
+                        .addConcerns(() ->
+                                List.of(new Concern("own", "a <b>bold</b> problem", "look", "")));
             }
             try (Tab page = browser.open("http://" + addresses.get(2) + "/groups/7")) {
                 page.await(TEXT + ".includes('2 of 2 nodes') && " + TEXT + ".includes('group 7')");

@@ -145,25 +145,23 @@ final class ModelNode implements Scheduler {
             }
             long position = cluster.append(command);
             return applied()
-                    .thenApply(
-                            done ->
-                                    outcomes.containsKey(position)
-                                            ? new ProposalResult.Decided(
-                                                    position,
-                                                    cluster.epoch(),
-                                                    KvOperationCodec.encode(outcomes.get(position)))
-                                            : new ProposalResult.Unknown(
-                                                    new ConsensusError.LeadershipLost("cut off")));
+                    .thenApply(done ->
+                            outcomes.containsKey(position)
+                                    ? new ProposalResult.Decided(
+                                            position,
+                                            cluster.epoch(),
+                                            KvOperationCodec.encode(outcomes.get(position)))
+                                    : new ProposalResult.Unknown(
+                                            new ConsensusError.LeadershipLost("cut off")));
         }
 
         @Override
         public CompletionStage<ReadResult> read(ReadMode mode) {
             return applied()
-                    .thenApply(
-                            done ->
-                                    leads()
-                                            ? ReadResult.Ready.at(store.appliedPosition())
-                                            : new ReadResult.Refused(notLeader()));
+                    .thenApply(done ->
+                            leads()
+                                    ? ReadResult.Ready.at(store.appliedPosition())
+                                    : new ReadResult.Refused(notLeader()));
         }
 
         private ConsensusError notLeader() {

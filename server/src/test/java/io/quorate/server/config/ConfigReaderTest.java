@@ -49,10 +49,8 @@ class ConfigReaderTest {
 
         assertThat(new ConfigReader().read(file, Map.of(), List.of()).mistakes())
                 .extracting(Mistake::problem)
-                .anySatisfy(
-                        problem ->
-                                assertThat(problem)
-                                        .contains("more than the 2 MiB that a config may have"));
+                .anySatisfy(problem ->
+                        assertThat(problem).contains("more than the 2 MiB that a config may have"));
     }
 
     @Test
@@ -408,11 +406,10 @@ class ConfigReaderTest {
         Config kept = read("[consensus]\nstorage = \"memory\"\n" + MEMBERS);
         assertThat(kept.mistakes()).isEmpty();
         assertThat(kept.warnings())
-                .anySatisfy(
-                        warning ->
-                                assertThat(warning)
-                                        .startsWith("storage 'memory' loses")
-                                        .contains("store 'rocksdb'"));
+                .anySatisfy(warning ->
+                        assertThat(warning)
+                                .startsWith("storage 'memory' loses")
+                                .contains("store 'rocksdb'"));
         assertThat(read(MEMBERS).warnings()).noneMatch(warning -> warning.contains("loses"));
     }
 

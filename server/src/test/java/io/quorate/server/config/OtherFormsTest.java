@@ -36,23 +36,23 @@ class OtherFormsTest {
     private static final String PRODUCTION =
             INSECURE
                     + """
-            [consensus]
-            replica_id = 1
-            storage_type = "wal"
-            transport_type = "tcp"
-            [consensus.storage]
-            wal_path = "./data/consensus/wal"
-            kv_data_path = "./data/rocksdb"
-            [consensus.network]
-            bind_address = "0.0.0.0:21201"
-            connect_timeout_ms = 5000
-            [consensus.performance]
-            message_batch_size = 100
-            [consensus.cluster]
-            0 = { host = "db0.example", consensus_port = 21200, client_port = 21300 }
-            1 = { host = "db1.example", consensus_port = 21201, client_port = 21301 }
-            2 = { host = "db2.example", consensus_port = 21202, client_port = 21302 }
-            """;
+                    [consensus]
+                    replica_id = 1
+                    storage_type = "wal"
+                    transport_type = "tcp"
+                    [consensus.storage]
+                    wal_path = "./data/consensus/wal"
+                    kv_data_path = "./data/rocksdb"
+                    [consensus.network]
+                    bind_address = "0.0.0.0:21201"
+                    connect_timeout_ms = 5000
+                    [consensus.performance]
+                    message_batch_size = 100
+                    [consensus.cluster]
+                    0 = { host = "db0.example", consensus_port = 21200, client_port = 21300 }
+                    1 = { host = "db1.example", consensus_port = 21201, client_port = 21301 }
+                    2 = { host = "db2.example", consensus_port = 21202, client_port = 21302 }
+                    """;
 
     private static final String ENDPOINTS =
             """
@@ -69,22 +69,22 @@ class OtherFormsTest {
     private static final String OF_ONE_NODE =
             INSECURE
                     + """
-            [node_config]
-            id = 2
-            client_addr = "0.0.0.0:21500"
-            internal_addr = "0.0.0.0:21601"
-            data_dir = "./data"
-            [cluster_config]
-            bootstrap = true
-            replication_factor = 3
-            initial_members = [
-              { id = 1, addr = "localhost:21600" },
-              { id = 2, addr = "localhost:21601" },
-              { id = 3, addr = "localhost:21602" },
-            ]
-            [raft_config]
-            heartbeat_interval_ms = 50
-            """;
+                    [node_config]
+                    id = 2
+                    client_addr = "0.0.0.0:21500"
+                    internal_addr = "0.0.0.0:21601"
+                    data_dir = "./data"
+                    [cluster_config]
+                    bootstrap = true
+                    replication_factor = 3
+                    initial_members = [
+                      { id = 1, addr = "localhost:21600" },
+                      { id = 2, addr = "localhost:21601" },
+                      { id = 3, addr = "localhost:21602" },
+                    ]
+                    [raft_config]
+                    heartbeat_interval_ms = 50
+                    """;
 
     @TempDir Path directory;
 
@@ -172,16 +172,15 @@ class OtherFormsTest {
                         "factor = 3", "factor = 2",
                         "{ id = 3,", "{ id = 1,",
                         "  { id = 3, addr = \"localhost:21602\" },\n", "");
-        wrong.forEach(
-                (right, other) -> {
-                    try {
-                        assertThat(read(OF_ONE_NODE.replace(right, other), "grpc").mistakes())
-                                .as(other)
-                                .isNotEmpty();
-                    } catch (IOException e) {
-                        throw new AssertionError(e);
-                    }
-                });
+        wrong.forEach((right, other) -> {
+            try {
+                assertThat(read(OF_ONE_NODE.replace(right, other), "grpc").mistakes())
+                        .as(other)
+                        .isNotEmpty();
+            } catch (IOException e) {
+                throw new AssertionError(e);
+            }
+        });
     }
 
     @Test

@@ -86,11 +86,10 @@ class TransportChangeConfigTest {
                                         NodeFiles.mistakes(config, ONE),
                                         NodePorts.mistakes(config, ONE))
                                 .flatMap(List::stream))
-                .anySatisfy(
-                        mistake -> {
-                            assertThat(mistake.key()).isEqualTo("transport_change." + key);
-                            assertThat(mistake.problem()).contains(problem);
-                        });
+                .anySatisfy(mistake -> {
+                    assertThat(mistake.key()).isEqualTo("transport_change." + key);
+                    assertThat(mistake.problem()).contains(problem);
+                });
     }
 
     @Test

@@ -98,11 +98,10 @@ class DigestedStateMachineTest {
 
         assertThat(other.recent()).containsKeys(10L, 20L, 30L, 70L, 80L);
         other.recent()
-                .forEach(
-                        (position, digest) ->
-                                assertThat(digest)
-                                        .as("at %d", position)
-                                        .isEqualTo(one.recent().get(position)));
+                .forEach((position, digest) ->
+                        assertThat(digest)
+                                .as("at %d", position)
+                                .isEqualTo(one.recent().get(position)));
         assertThat(other.store.digest()).isEqualTo(one.store.digest());
     }
 
@@ -136,11 +135,8 @@ class DigestedStateMachineTest {
         assertThat(other.recent()).containsKeys(70L, 80L).doesNotContainKey(30L);
         SortedMap<Long, Bytes> common = other.recent();
         common.keySet().retainAll(one.recent().keySet());
-        common.forEach(
-                (position, digest) ->
-                        assertThat(digest)
-                                .as("at %d", position)
-                                .isEqualTo(one.recent().get(position)));
+        common.forEach((position, digest) ->
+                assertThat(digest).as("at %d", position).isEqualTo(one.recent().get(position)));
     }
 
     /** Positions of a coarser step are positions of every finer one. */

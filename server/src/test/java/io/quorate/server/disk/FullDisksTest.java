@@ -52,15 +52,14 @@ class FullDisksTest {
 
     /** Repeats a write until it has an error code, which is empty for a success. */
     private static void awaitPut(KvClient client, String code) {
-        TestNodes.await(
-                () -> {
-                    try {
-                        client.put("default", KEY, KEY).join();
-                        return code.isEmpty();
-                    } catch (CompletionException e) {
-                        return e.getCause() instanceof KvClientException refusal
-                                && refusal.code().equals(code);
-                    }
-                });
+        TestNodes.await(() -> {
+            try {
+                client.put("default", KEY, KEY).join();
+                return code.isEmpty();
+            } catch (CompletionException e) {
+                return e.getCause() instanceof KvClientException refusal
+                        && refusal.code().equals(code);
+            }
+        });
     }
 }

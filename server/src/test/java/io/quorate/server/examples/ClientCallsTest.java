@@ -171,16 +171,15 @@ class ClientCallsTest {
         Bytes alice = Bytes.utf8("user-alice");
         Bytes bob = Bytes.utf8("user-bob");
         Committed<Long> done =
-                client.runNow(
-                        transaction -> {
-                            Bytes from = transaction.get("default", alice).join().orElseThrow();
-                            Bytes to = transaction.get("default", bob).join().orElseThrow();
-                            long left = Long.parseLong(from.toUtf8()) - 10;
-                            long sum = Long.parseLong(to.toUtf8()) + 10;
-                            transaction.put("default", alice, Bytes.utf8(Long.toString(left)));
-                            transaction.put("default", bob, Bytes.utf8(Long.toString(sum)));
-                            return left;
-                        });
+                client.runNow(transaction -> {
+                    Bytes from = transaction.get("default", alice).join().orElseThrow();
+                    Bytes to = transaction.get("default", bob).join().orElseThrow();
+                    long left = Long.parseLong(from.toUtf8()) - 10;
+                    long sum = Long.parseLong(to.toUtf8()) + 10;
+                    transaction.put("default", alice, Bytes.utf8(Long.toString(left)));
+                    transaction.put("default", bob, Bytes.utf8(Long.toString(sum)));
+                    return left;
+                });
         // end
         assertThat(done.result()).isEqualTo(90);
         assertThat(stored("user-bob")).contains("110");
@@ -193,13 +192,12 @@ class ClientCallsTest {
         Function<KvTransaction, CompletableFuture<Boolean>> claimIfFree =
                 transaction -> {
                     CompletableFuture<Optional<Bytes>> read = transaction.get("default", owner);
-                    return read.thenApply(
-                            present -> {
-                                if (present.isEmpty()) {
-                                    transaction.put("default", owner, Bytes.utf8("me"));
-                                }
-                                return present.isEmpty();
-                            });
+                    return read.thenApply(present -> {
+                        if (present.isEmpty()) {
+                            transaction.put("default", owner, Bytes.utf8("me"));
+                        }
+                        return present.isEmpty();
+                    });
                 };
         Committed<Boolean> claimed = client.run(claimIfFree).join();
         // end

@@ -46,17 +46,16 @@ final class Examples {
     static Committed<Long> transfer(KvClient client, Bytes a, Bytes b) {
         // begin kv-client/src/main/java/io/quorate/kv/client/KvTransaction.java
         Committed<Long> done =
-                client.runNow(
-                        transaction -> {
-                            long from = amount(transaction.get("default", a).join());
-                            long to = amount(transaction.get("default", b).join());
-                            if (from < 10) {
-                                throw new IllegalStateException("only " + from + " are left");
-                            }
-                            transaction.put("default", a, Bytes.utf8("" + (from - 10)));
-                            transaction.put("default", b, Bytes.utf8("" + (to + 10)));
-                            return from - 10;
-                        });
+                client.runNow(transaction -> {
+                    long from = amount(transaction.get("default", a).join());
+                    long to = amount(transaction.get("default", b).join());
+                    if (from < 10) {
+                        throw new IllegalStateException("only " + from + " are left");
+                    }
+                    transaction.put("default", a, Bytes.utf8("" + (from - 10)));
+                    transaction.put("default", b, Bytes.utf8("" + (to + 10)));
+                    return from - 10;
+                });
         // end
         return done;
     }
@@ -93,11 +92,10 @@ final class Examples {
     static CompletableFuture<Integer> count(KvScan scan) {
         // begin kv-client/src/main/java/io/quorate/kv/client/KvScan.java
         return scan.next()
-                .thenCompose(
-                        part ->
-                                part.isEmpty()
-                                        ? CompletableFuture.completedFuture(0)
-                                        : count(scan).thenApply(rest -> part.size() + rest));
+                .thenCompose(part ->
+                        part.isEmpty()
+                                ? CompletableFuture.completedFuture(0)
+                                : count(scan).thenApply(rest -> part.size() + rest));
         // end
     }
 

@@ -133,9 +133,8 @@ class ForwardingServiceTest {
     private static <Q extends Message> CompletableFuture<String> call(
             KvService at, KvMethod<Q, ?> method, Q request) {
         return at.call(method, request)
-                .handle(
-                        (reply, failure) ->
-                                failure == null ? DONE : KvFailure.of(failure).detail().getCode())
+                .handle((reply, failure) ->
+                        failure == null ? DONE : KvFailure.of(failure).detail().getCode())
                 .toCompletableFuture();
     }
 

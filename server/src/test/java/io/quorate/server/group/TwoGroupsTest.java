@@ -235,13 +235,8 @@ class TwoGroupsTest {
 
     private void awaitValue(int group, Optional<String> value) {
         for (int node : NODES) {
-            await(
-                    () ->
-                            at(node, group)
-                                    .store()
-                                    .get("default", KEY)
-                                    .map(Bytes::toUtf8)
-                                    .equals(value));
+            await(() ->
+                    at(node, group).store().get("default", KEY).map(Bytes::toUtf8).equals(value));
         }
     }
 

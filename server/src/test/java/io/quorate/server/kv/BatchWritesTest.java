@@ -219,11 +219,10 @@ class BatchWritesTest {
                 .call(KvMethod.WRITE, request)
                 .exceptionallyCompose(
                         failure -> origin.writes.recover(request, KvFailure.of(failure)))
-                .handle(
-                        (reply, failure) ->
-                                failure == null
-                                        ? reply.getReply().toStringUtf8()
-                                        : describe(KvFailure.of(failure).detail()))
+                .handle((reply, failure) ->
+                        failure == null
+                                ? reply.getReply().toStringUtf8()
+                                : describe(KvFailure.of(failure).detail()))
                 .toCompletableFuture();
     }
 
@@ -238,10 +237,8 @@ class BatchWritesTest {
         write(follower, firstOfNewSession("")).join();
         firstMeasured = log.size();
         List<CompletableFuture<String>> replies = new ArrayList<>();
-        Burst.run(
-                () ->
-                        Stream.of(requests)
-                                .forEach(request -> replies.add(write(follower, request))));
+        Burst.run(() ->
+                Stream.of(requests).forEach(request -> replies.add(write(follower, request))));
         return replies.stream().map(CompletableFuture::join).toList();
     }
 

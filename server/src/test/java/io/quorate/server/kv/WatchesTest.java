@@ -98,11 +98,10 @@ class WatchesTest {
         database.answer(through(7, Bytes.utf8("v")));
         Watch watch = begin(client);
         List<Long> asked = new ArrayList<>();
-        database.answer(
-                query -> {
-                    asked.add(query.fromVersion());
-                    return nothing(query);
-                });
+        database.answer(query -> {
+            asked.add(query.fromVersion());
+            return nothing(query);
+        });
         ChangePage page =
                 new ChangePage(List.of(new KvChange(8, Bytes.utf8("k"), Optional.empty())), 9);
         database.inMemory = Optional.of(page);
@@ -121,11 +120,10 @@ class WatchesTest {
         database.answer(through(7, Bytes.utf8("v")));
         Watch watch = begin(client);
         List<Long> asked = new ArrayList<>();
-        database.answer(
-                query -> {
-                    asked.add(query.fromVersion());
-                    return refusal(query);
-                });
+        database.answer(query -> {
+            asked.add(query.fromVersion());
+            return refusal(query);
+        });
         watch.wake();
         scheduler.advance(REFUSAL_TIMEOUT_MILLIS - 1);
         watch.wake();
@@ -184,11 +182,10 @@ class WatchesTest {
         FakeClient other = new FakeClient();
         begin(other);
         CountDownLatch asked = new CountDownLatch(2);
-        database.answer(
-                query -> {
-                    asked.countDown();
-                    throw new IllegalStateException("it broke");
-                });
+        database.answer(query -> {
+            asked.countDown();
+            throw new IllegalStateException("it broke");
+        });
 
         database.applied();
         wakeUps.remove(0).run();

@@ -62,12 +62,11 @@ class LoggingTest {
                         });
         assertThat(log.lines().map(JsonText::object).toList())
                 .singleElement()
-                .satisfies(
-                        line ->
-                                assertThat(line)
-                                        .containsEntry("level", "WARN")
-                                        .containsEntry("loggerName", "org.example.Jul")
-                                        .containsEntry("formattedMessage", "a peer is down"));
+                .satisfies(line ->
+                        assertThat(line)
+                                .containsEntry("level", "WARN")
+                                .containsEntry("loggerName", "org.example.Jul")
+                                .containsEntry("formattedMessage", "a peer is down"));
     }
 
     private static List<String> logged(LogConfig.Level level) {

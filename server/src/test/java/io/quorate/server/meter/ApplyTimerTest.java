@@ -45,23 +45,21 @@ class ApplyTimerTest {
 
     private static List<String> entries(RequestMeter meter) {
         return meter.slowLog().entries().stream()
-                .map(
-                        entry ->
-                                entry.position()
-                                        + " "
-                                        + entry.command()
-                                        + " "
-                                        + entry.key().text()
-                                        + " "
-                                        + entry.applyNanos() / 1_000_000)
+                .map(entry ->
+                        entry.position()
+                                + " "
+                                + entry.command()
+                                + " "
+                                + entry.key().text()
+                                + " "
+                                + entry.applyNanos() / 1_000_000)
                 .toList();
     }
 
     @Test
     void onlyTheLongCommandsOfAStepAreCulprits() {
-        resp.setCulpritFinder(
-                (requests, reply) ->
-                        Optional.of(new Culprit(requests.toUtf8(), new KeyName("", reply), 0)));
+        resp.setCulpritFinder((requests, reply) ->
+                Optional.of(new Culprit(requests.toUtf8(), new KeyName("", reply), 0)));
         timer.onBegin();
         apply(call("resp"), 99);
         apply(call("resp"), 300);
@@ -82,10 +80,9 @@ class ApplyTimerTest {
 
     @Test
     void finderThatThrowsDoesNotStopTheApplyingThread() {
-        resp.setCulpritFinder(
-                (requests, reply) -> {
-                    throw new IllegalArgumentException("malformed");
-                });
+        resp.setCulpritFinder((requests, reply) -> {
+            throw new IllegalArgumentException("malformed");
+        });
         timer.onBegin();
         apply(call("resp"), 300);
 

@@ -77,12 +77,10 @@ class ReplicaMovesTest {
 
             namespaces.edit(1, "shop", Namespace.Builder::clearChosenReplicas);
             LocalCatalog catalog = namespaces.part(2, LocalCatalog.class);
-            TestNodes.await(
-                    () -> {
-                        Namespace shop = catalog.known("shop").orElseThrow();
-                        return shop.getNodesCount() == 3
-                                && shop.getPhase() == Namespace.Phase.SETTLED;
-                    });
+            TestNodes.await(() -> {
+                Namespace shop = catalog.known("shop").orElseThrow();
+                return shop.getNodesCount() == 3 && shop.getPhase() == Namespace.Phase.SETTLED;
+            });
             awaitValue(namespaces, 2, "shop", "before");
             nodes.stop(1);
             put(namespaces, 2, "shop", "after");
@@ -106,22 +104,20 @@ class ReplicaMovesTest {
                 .setColumnFamily("default")
                 .setKey(ByteString.copyFromUtf8("key"))
                 .setValue(ByteString.copyFromUtf8(value));
-        TestNodes.await(
-                () ->
-                        service.call(KvMethod.WRITE, write.build())
-                                .handle((reply, failure) -> failure == null)
-                                .toCompletableFuture()
-                                .join());
+        TestNodes.await(() ->
+                service.call(KvMethod.WRITE, write.build())
+                        .handle((reply, failure) -> failure == null)
+                        .toCompletableFuture()
+                        .join());
     }
 
     private static void awaitValue(
             TestNamespaces namespaces, int node, String namespace, String value) {
-        TestNodes.await(
-                () ->
-                        namespaces
-                                .replica(node, namespace)
-                                .versions()
-                                .get("default", KEY)
-                                .equals(Optional.of(Bytes.utf8(value))));
+        TestNodes.await(() ->
+                namespaces
+                        .replica(node, namespace)
+                        .versions()
+                        .get("default", KEY)
+                        .equals(Optional.of(Bytes.utf8(value))));
     }
 }

@@ -74,17 +74,14 @@ class ScriptQuotaTest {
                             log.add(() -> apply(call, growth, outcome));
                             return outcome;
                         })
-                .handle(
-                        (reply, failure) -> {
-                            if (failure != null) {
-                                assertThat(failure)
-                                        .hasMessageContaining(
-                                                canBound
-                                                        ? "no room for the " + growth
-                                                        : "runs no scripts");
-                            }
-                            return failure == null;
-                        })
+                .handle((reply, failure) -> {
+                    if (failure != null) {
+                        assertThat(failure)
+                                .hasMessageContaining(
+                                        canBound ? "no room for the " + growth : "runs no scripts");
+                    }
+                    return failure == null;
+                })
                 .toCompletableFuture();
     }
 

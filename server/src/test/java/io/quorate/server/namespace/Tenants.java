@@ -63,27 +63,25 @@ final class Tenants implements AutoCloseable {
                 .setColumnFamily("default")
                 .setKey(ByteString.copyFromUtf8("key"))
                 .setValue(ByteString.copyFromUtf8(value));
-        TestNodes.await(
-                () ->
-                        service.call(KvMethod.WRITE, write.build())
-                                .handle((reply, failure) -> failure == null)
-                                .toCompletableFuture()
-                                .join());
+        TestNodes.await(() ->
+                service.call(KvMethod.WRITE, write.build())
+                        .handle((reply, failure) -> failure == null)
+                        .toCompletableFuture()
+                        .join());
     }
 
     void awaitValue(int node, String namespace, String value) {
-        TestNodes.await(
-                () -> {
-                    try {
-                        return namespaces
-                                .replica(node, namespace)
-                                .versions()
-                                .get("default", Bytes.utf8("key"))
-                                .equals(Optional.of(Bytes.utf8(value)));
-                    } catch (RuntimeException closedMeanwhile) {
-                        return false;
-                    }
-                });
+        TestNodes.await(() -> {
+            try {
+                return namespaces
+                        .replica(node, namespace)
+                        .versions()
+                        .get("default", Bytes.utf8("key"))
+                        .equals(Optional.of(Bytes.utf8(value)));
+            } catch (RuntimeException closedMeanwhile) {
+                return false;
+            }
+        });
     }
 
     void awaitVoter(int node, String namespace) {

@@ -59,13 +59,12 @@ class UploadedBackupsTest {
             cluster.awaitProblem(3, "copy", "it has 50 of the");
             upload(cluster, 50, bytes.substring(50));
 
-            TestNodes.await(
-                    () ->
-                            cluster.namespaces
-                                    .part(1, LocalCatalog.class)
-                                    .known("copy")
-                                    .orElseThrow()
-                                    .getReady());
+            TestNodes.await(() ->
+                    cluster.namespaces
+                            .part(1, LocalCatalog.class)
+                            .known("copy")
+                            .orElseThrow()
+                            .getReady());
             cluster.awaitValue(1, "copy", "saved");
             cluster.put(1, "copy", "changed");
             cluster.awaitValue(3, "copy", "changed");

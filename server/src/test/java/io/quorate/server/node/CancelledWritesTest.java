@@ -54,12 +54,10 @@ class CancelledWritesTest {
                         List.of(
                                 client.put(FAMILY, Bytes.utf8("plain"), VALUE),
                                 session.put(FAMILY, Bytes.utf8("in a session"), VALUE),
-                                client.run(
-                                        transaction -> {
-                                            transaction.put(
-                                                    FAMILY, Bytes.utf8("in a transaction"), VALUE);
-                                            return CompletableFuture.completedFuture(0);
-                                        }));
+                                client.run(transaction -> {
+                                    transaction.put(FAMILY, Bytes.utf8("in a transaction"), VALUE);
+                                    return CompletableFuture.completedFuture(0);
+                                }));
                 CompletableFuture<Long> awaited = session.put(FAMILY, Bytes.utf8("awaited"), VALUE);
 
                 writes.forEach(write -> write.cancel(false));

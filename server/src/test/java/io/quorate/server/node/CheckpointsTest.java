@@ -108,10 +108,8 @@ class CheckpointsTest {
                 new KvClientConfig(List.of(nodes.address(id)), TestNodes.PATIENCE, false);
         TestNodes.await(() -> nodes.leader() > 0);
         long decided = nodes.node(nodes.leader()).engineStatus().orElseThrow().decided();
-        TestNodes.await(
-                () ->
-                        nodes.node(id).engineStatus().orElseThrow().applied()
-                                >= Math.max(decided, KEYS));
+        TestNodes.await(() ->
+                nodes.node(id).engineStatus().orElseThrow().applied() >= Math.max(decided, KEYS));
         RangeQuery all =
                 new RangeQuery(
                         "default",

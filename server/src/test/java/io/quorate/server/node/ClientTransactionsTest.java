@@ -48,12 +48,11 @@ class ClientTransactionsTest {
                 addresses.add(0, relay.address());
                 try (KvClient client = client(addresses)) {
                     CompletableFuture<Committed<Integer>> run =
-                            client.run(
-                                    transaction -> {
-                                        transaction.putStampedKey(
-                                                "default", utf8("log/0123456789"), utf8("once"));
-                                        return CompletableFuture.completedFuture(1);
-                                    });
+                            client.run(transaction -> {
+                                transaction.putStampedKey(
+                                        "default", utf8("log/0123456789"), utf8("once"));
+                                return CompletableFuture.completedFuture(1);
+                            });
                     long done = get(relay.lost);
                     nodes.stop(leader);
                     relay.die();
@@ -198,16 +197,15 @@ class ClientTransactionsTest {
             get(client.put("default", utf8("n"), utf8("0")));
             List<Long> seen = new ArrayList<>();
             Committed<Long> done =
-                    client.runNow(
-                            transaction -> {
-                                long n = amount(transaction.get("default", utf8("n")).join());
-                                seen.add(n);
-                                if (seen.size() <= 3) {
-                                    client.put("default", utf8("n"), utf8("" + (n + 10))).join();
-                                }
-                                transaction.put("default", utf8("n"), utf8("" + (n + 1)));
-                                return n + 1;
-                            });
+                    client.runNow(transaction -> {
+                        long n = amount(transaction.get("default", utf8("n")).join());
+                        seen.add(n);
+                        if (seen.size() <= 3) {
+                            client.put("default", utf8("n"), utf8("" + (n + 10))).join();
+                        }
+                        transaction.put("default", utf8("n"), utf8("" + (n + 1)));
+                        return n + 1;
+                    });
             assertThat(seen).containsExactly(0L, 10L, 20L, 30L);
             assertThat(done.result()).isEqualTo(31);
             assertThat(get(client.get("default", utf8("n"), FRESH))).contains(utf8("31"));
@@ -222,22 +220,16 @@ class ClientTransactionsTest {
             List<CompletableFuture<?>> runs = new ArrayList<>();
             for (int i = 0; i < 12; i++) {
                 runs.add(
-                        client.run(
-                                transaction -> {
-                                    attempts.incrementAndGet();
-                                    return transaction
-                                            .get("default", utf8("n"))
-                                            .thenApply(
-                                                    value -> {
-                                                        long n =
-                                                                value.isEmpty() ? 0 : amount(value);
-                                                        transaction.put(
-                                                                "default",
-                                                                utf8("n"),
-                                                                utf8("" + (n + 1)));
-                                                        return n;
-                                                    });
-                                }));
+                        client.run(transaction -> {
+                            attempts.incrementAndGet();
+                            return transaction
+                                    .get("default", utf8("n"))
+                                    .thenApply(value -> {
+                                        long n = value.isEmpty() ? 0 : amount(value);
+                                        transaction.put("default", utf8("n"), utf8("" + (n + 1)));
+                                        return n;
+                                    });
+                        }));
             }
             for (CompletableFuture<?> run : runs) {
                 get(run);
@@ -258,17 +250,16 @@ class ClientTransactionsTest {
             get(client.put("default", b, utf8("1")));
             // begin of the example
             Committed<Long> done =
-                    client.runNow(
-                            transaction -> {
-                                long from = amount(transaction.get("default", a).join());
-                                long to = amount(transaction.get("default", b).join());
-                                if (from < 10) {
-                                    throw new IllegalStateException("only " + from + " are left");
-                                }
-                                transaction.put("default", a, Bytes.utf8("" + (from - 10)));
-                                transaction.put("default", b, Bytes.utf8("" + (to + 10)));
-                                return from - 10;
-                            });
+                    client.runNow(transaction -> {
+                        long from = amount(transaction.get("default", a).join());
+                        long to = amount(transaction.get("default", b).join());
+                        if (from < 10) {
+                            throw new IllegalStateException("only " + from + " are left");
+                        }
+                        transaction.put("default", a, Bytes.utf8("" + (from - 10)));
+                        transaction.put("default", b, Bytes.utf8("" + (to + 10)));
+                        return from - 10;
+                    });
             // end of the example
             assertThat(done.result()).isEqualTo(5);
             assertThat(get(client.get("default", a, FRESH))).contains(utf8("5"));

@@ -161,13 +161,10 @@ class CredentialsTest {
     }
 
     private void awaitConcern(Node node, KvTls trust, String kind, String text) {
-        TestNodes.await(
-                () ->
-                        concerns(node, trust).stream()
-                                .anyMatch(
-                                        each ->
-                                                each.kind().equals(kind)
-                                                        && each.problem().contains(text)));
+        TestNodes.await(() ->
+                concerns(node, trust).stream()
+                        .anyMatch(
+                                each -> each.kind().equals(kind) && each.problem().contains(text)));
     }
 
     @Test
@@ -200,12 +197,11 @@ class CredentialsTest {
                 writeUsers(second);
                 Files.writeString(file("token"), second.secret());
                 later.forEach(connection -> TestNodes.await(() -> writes(connection)));
-                TestNodes.await(
-                        () ->
-                                page(nodes.node(follower), "/cluster")
-                                                .split("\"health\":\"running\"", -1)
-                                                .length
-                                        == 4);
+                TestNodes.await(() ->
+                        page(nodes.node(follower), "/cluster")
+                                        .split("\"health\":\"running\"", -1)
+                                        .length
+                                == 4);
             } finally {
                 before.close();
                 later.forEach(KvConnection::close);

@@ -104,11 +104,10 @@ class DivergenceTest {
 
     private int awaitNode(TestNodes nodes, boolean leads) {
         int[] node = {0};
-        TestNodes.await(
-                () -> {
-                    node[0] = node[0] % 3 + 1;
-                    return namespace.replica(nodes, node[0]).engine().status().leading() == leads;
-                });
+        TestNodes.await(() -> {
+            node[0] = node[0] % 3 + 1;
+            return namespace.replica(nodes, node[0]).engine().status().leading() == leads;
+        });
         return node[0];
     }
 
@@ -197,14 +196,13 @@ class DivergenceTest {
         for (int i = 0; i < 50; i++) {
             put(client, "again" + i, "v");
         }
-        TestNodes.await(
-                () -> {
-                    StatusReply one = status(nodes, rebuilt);
-                    StatusReply other = status(nodes, rebuilt % 3 + 1);
-                    return one.getNode() == rebuilt
-                            && one.getDigestPosition() == other.getDigestPosition()
-                            && one.getDigest().equals(other.getDigest());
-                });
+        TestNodes.await(() -> {
+            StatusReply one = status(nodes, rebuilt);
+            StatusReply other = status(nodes, rebuilt % 3 + 1);
+            return one.getNode() == rebuilt
+                    && one.getDigestPosition() == other.getDigestPosition()
+                    && one.getDigest().equals(other.getDigest());
+        });
         assertThat(namespace.replica(nodes, rebuilt).divergence().divergence()).isEmpty();
     }
 
@@ -379,16 +377,14 @@ class DivergenceTest {
                 KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))))) {
             nodes.stop(3);
             admin.remove(NodeId.of(3), OptionalLong.empty(), true);
-            TestNodes.await(
-                    () ->
-                            nodes.ids().stream()
-                                    .noneMatch(
-                                            id ->
-                                                    nodes.node(id)
-                                                            .engineStatus()
-                                                            .orElseThrow()
-                                                            .membership()
-                                                            .contains(NodeId.of(3))));
+            TestNodes.await(() ->
+                    nodes.ids().stream()
+                            .noneMatch(id ->
+                                    nodes.node(id)
+                                            .engineStatus()
+                                            .orElseThrow()
+                                            .membership()
+                                            .contains(NodeId.of(3))));
 
             assertThatThrownBy(() -> Node.rebuild(nodes.config(3)))
                     .hasMessageContaining("node 3 is not a member");

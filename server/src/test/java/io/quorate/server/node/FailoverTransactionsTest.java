@@ -91,10 +91,8 @@ class FailoverTransactionsTest {
     /** Ends early if a client has failed. */
     private void awaitIncrements() {
         int goal = increments.size() + INCREMENTS_PER_LEADER;
-        TestNodes.await(
-                () ->
-                        increments.size() >= goal
-                                || loops.stream().anyMatch(CompletableFuture::isDone));
+        TestNodes.await(() ->
+                increments.size() >= goal || loops.stream().anyMatch(CompletableFuture::isDone));
     }
 
     private List<Long> countsByVersion() {

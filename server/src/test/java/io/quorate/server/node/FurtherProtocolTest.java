@@ -127,10 +127,8 @@ class FurtherProtocolTest {
                 .asString()
                 .contains("line.width", "must be even");
         assertThat(config("[line]\nwidth = 40").warnings())
-                .anyMatch(
-                        warning ->
-                                warning.startsWith(
-                                        "line.width has no effect unless a node serves"));
+                .anyMatch(warning ->
+                        warning.startsWith("line.width has no effect unless a node serves"));
     }
 
     @Test
@@ -199,9 +197,8 @@ class FurtherProtocolTest {
         Config set =
                 new ConfigReader().read(null, Map.of(), List.of("server.resp_listen=localhost:1"));
         assertThat(set.mistakes())
-                .anySatisfy(
-                        mistake ->
-                                assertThat(mistake.problem())
-                                        .contains("there is no client protocol 'resp'"));
+                .anySatisfy(mistake ->
+                        assertThat(mistake.problem())
+                                .contains("there is no client protocol 'resp'"));
     }
 }

@@ -111,12 +111,11 @@ class HttpTest {
     void nodeShowsAllMembersAlsoThoseThatDoNotAnswer() throws Exception {
         try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "http.listen=localhost:0")) {
             Node asked = nodes.node(nodes.leader());
-            TestNodes.await(
-                    () ->
-                            nodesOf(get(asked, "/cluster")).stream()
-                                            .filter(node -> "running".equals(node.get("health")))
-                                            .count()
-                                    == 3);
+            TestNodes.await(() ->
+                    nodesOf(get(asked, "/cluster")).stream()
+                                    .filter(node -> "running".equals(node.get("health")))
+                                    .count()
+                            == 3);
             int other = nodes.leader() % 3 + 1;
             nodes.stop(other);
             TestNodes.await(() -> verdict(asked).get("state").equals("degraded"));
@@ -128,12 +127,11 @@ class HttpTest {
             assertThat(nodesOf(get(asked, "/cluster")))
                     .filteredOn(node -> node.get("node").equals((double) other))
                     .singleElement()
-                    .satisfies(
-                            node ->
-                                    assertThat(node)
-                                            .containsEntry("error", "does not answer")
-                                            .hasEntrySatisfying(
-                                                    "problem", why -> assertThat(why).isNotNull()));
+                    .satisfies(node ->
+                            assertThat(node)
+                                    .containsEntry("error", "does not answer")
+                                    .hasEntrySatisfying(
+                                            "problem", why -> assertThat(why).isNotNull()));
         }
     }
 
@@ -147,10 +145,9 @@ class HttpTest {
     void everyNodeReportsThePastOfAll() throws Exception {
         try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "http.listen=localhost:0")) {
             Node asked = nodes.node(nodes.follower());
-            TestNodes.await(
-                    () ->
-                            nodesOf(get(asked, "/cluster/past")).stream()
-                                    .allMatch(node -> ((List<?>) node.get("atMillis")).size() > 0));
+            TestNodes.await(() ->
+                    nodesOf(get(asked, "/cluster/past")).stream()
+                            .allMatch(node -> ((List<?>) node.get("atMillis")).size() > 0));
             String past = get(asked, "/cluster/past");
             assertThat(nodesOf(past)).extracting("node").containsExactly(1.0, 2.0, 3.0);
             assertThat(column(past, "events")).isNotEmpty();
@@ -171,11 +168,10 @@ class HttpTest {
                     nodes.stop(id);
                 }
             }
-            TestNodes.await(
-                    () -> {
-                        HttpResponse<String> ready = ask(nodes.node(last), "GET", "/health/ready");
-                        return ready.statusCode() == 503 && ready.body().startsWith("not ready: ");
-                    });
+            TestNodes.await(() -> {
+                HttpResponse<String> ready = ask(nodes.node(last), "GET", "/health/ready");
+                return ready.statusCode() == 503 && ready.body().startsWith("not ready: ");
+            });
             assertThat(ask(nodes.node(last), "GET", "/health/live").statusCode()).isEqualTo(200);
         }
     }

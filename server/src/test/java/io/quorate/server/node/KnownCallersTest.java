@@ -137,24 +137,22 @@ class KnownCallersTest {
     void nodesAskEachOtherAsNodes() throws Exception {
         try (TestNodes nodes = cluster();
                 KvClient writer = client(nodes, "grpc", token(KvRole.WRITE))) {
-            TestNodes.await(
-                    () ->
-                            get(nodes.node(1), "/cluster", token(KvRole.READ))
-                                            .body()
-                                            .split("\"health\":\"running\"", -1)
-                                            .length
-                                    == 4);
+            TestNodes.await(() ->
+                    get(nodes.node(1), "/cluster", token(KvRole.READ))
+                                    .body()
+                                    .split("\"health\":\"running\"", -1)
+                                    .length
+                            == 4);
             writer.put("default", KEY, KEY).join();
             int erring = nodes.leader() % 3 + 1;
             nodes.stop(erring);
             Files.writeString(directory.resolve("node.token"), token(KvRole.READ).secret());
             List<String> log = logged(() -> nodes.start(erring));
             assertThat(log)
-                    .anySatisfy(
-                            line ->
-                                    assertThat(line)
-                                            .contains("node " + erring + " is not known as a")
-                                            .contains("read has read"));
+                    .anySatisfy(line ->
+                            assertThat(line)
+                                    .contains("node " + erring + " is not known as a")
+                                    .contains("read has read"));
         }
     }
 
@@ -246,27 +244,24 @@ class KnownCallersTest {
         KvToken wrong = KvToken.of(TokenText.make("read"));
         List<String> shown = new ArrayList<>();
         List<String> log =
-                logged(
-                        () -> {
-                            try (TestNodes nodes = cluster("log.level=debug");
-                                    KvClient reader = client(nodes, "grpc", token(KvRole.READ));
-                                    KvClient stranger = client(nodes, "thrift", wrong)) {
-                                reader.get("default", KEY, ReadMode.LINEARIZABLE).join();
-                                assertDenied(
-                                        "PERMISSION_DENIED",
-                                        () -> reader.put("default", KEY, KEY).join());
-                                assertDenied(
-                                        "UNAUTHENTICATED",
-                                        () -> stranger.put("default", KEY, KEY).join());
-                                Node node = nodes.node(1);
-                                for (String page : List.of("/config", "/status", "/events")) {
-                                    shown.add(get(node, page, token(KvRole.ADMIN)).body());
-                                }
-                                shown.add(get(node, "/status", wrong).body());
-                            } catch (IOException e) {
-                                throw new UncheckedIOException(e);
-                            }
-                        });
+                logged(() -> {
+                    try (TestNodes nodes = cluster("log.level=debug");
+                            KvClient reader = client(nodes, "grpc", token(KvRole.READ));
+                            KvClient stranger = client(nodes, "thrift", wrong)) {
+                        reader.get("default", KEY, ReadMode.LINEARIZABLE).join();
+                        assertDenied(
+                                "PERMISSION_DENIED", () -> reader.put("default", KEY, KEY).join());
+                        assertDenied(
+                                "UNAUTHENTICATED", () -> stranger.put("default", KEY, KEY).join());
+                        Node node = nodes.node(1);
+                        for (String page : List.of("/config", "/status", "/events")) {
+                            shown.add(get(node, page, token(KvRole.ADMIN)).body());
+                        }
+                        shown.add(get(node, "/status", wrong).body());
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
         shown.addAll(log);
         assertThat(log).anySatisfy(line -> assertThat(line).startsWith("refuses Write from "));
         assertThat(shown).anySatisfy(page -> assertThat(page).contains("server.node_token_file"));

@@ -50,11 +50,10 @@ class LaggingFollowerTest {
             CompletableFuture<Boolean> hanging = new CompletableFuture<>();
             CompletableFuture<Boolean> resumed = new CompletableFuture<>();
             follower.versions()
-                    .addListener(
-                            () -> {
-                                hanging.complete(true);
-                                resumed.join();
-                            });
+                    .addListener(() -> {
+                        hanging.complete(true);
+                        resumed.join();
+                    });
             try {
                 put(namespaces.replica(1, namespace), "old");
                 hanging.join();
@@ -78,12 +77,11 @@ class LaggingFollowerTest {
                 .setColumnFamily("default")
                 .setKey(KEY)
                 .setValue(ByteString.copyFromUtf8(value));
-        TestNodes.await(
-                () ->
-                        service.call(KvMethod.WRITE, write.build())
-                                .handle((reply, failure) -> failure == null)
-                                .toCompletableFuture()
-                                .join());
+        TestNodes.await(() ->
+                service.call(KvMethod.WRITE, write.build())
+                        .handle((reply, failure) -> failure == null)
+                        .toCompletableFuture()
+                        .join());
     }
 
     private static String get(KvService at) {

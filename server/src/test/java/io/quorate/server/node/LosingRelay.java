@@ -43,14 +43,13 @@ final class LosingRelay implements KvService, AutoCloseable {
         if (method != KvMethod.WRITE || !loses.test((WriteRequest) request)) {
             return reply;
         }
-        reply.whenComplete(
-                (answer, failure) -> {
-                    if (failure == null) {
-                        lost.complete(((WriteReply) answer).getVersion());
-                    } else {
-                        lost.completeExceptionally(failure);
-                    }
-                });
+        reply.whenComplete((answer, failure) -> {
+            if (failure == null) {
+                lost.complete(((WriteReply) answer).getVersion());
+            } else {
+                lost.completeExceptionally(failure);
+            }
+        });
         return new CompletableFuture<>();
     }
 

@@ -94,12 +94,11 @@ class MixedSettingsTest {
                 KvClient client = client(nodes, 1, "grpc")) {
             changeTheMembers(nodes);
             restart(nodes, 3, List.of("consensus.paxos.quorum=simple:3,2"));
-            TestNodes.await(
-                    () ->
-                            concerns(client)
-                                    .anyMatch(
-                                            "consensus.paxos.quorum is 'majority' at node 1, but 'simple:3,2' at node 3"
-                                                    ::equals));
+            TestNodes.await(() ->
+                    concerns(client)
+                            .anyMatch(
+                                    "consensus.paxos.quorum is 'majority' at node 1, but 'simple:3,2' at node 3"
+                                            ::equals));
 
             restart(nodes, 3, List.of());
 

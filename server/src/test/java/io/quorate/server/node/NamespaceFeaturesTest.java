@@ -81,13 +81,12 @@ class NamespaceFeaturesTest {
         Optional<Features> own =
                 Optional.of(namespaces.replica(id, "default").peers().ownFeatures());
         for (int other : nodes.ids()) {
-            await(
-                    () ->
-                            namespaces
-                                    .replica(other, "default")
-                                    .peers()
-                                    .features(NodeId.of(id))
-                                    .equals(own));
+            await(() ->
+                    namespaces
+                            .replica(other, "default")
+                            .peers()
+                            .features(NodeId.of(id))
+                            .equals(own));
         }
     }
 
@@ -142,11 +141,10 @@ class NamespaceFeaturesTest {
             // A node of an earlier release enters a move without a check.
             new TestNamespaces(nodes)
                     .edit(2, "shop", shop -> NamespaceEdits.replan(shop, List.of(2, 3, 4)));
-            await(
-                    () ->
-                            state(nodes, 4)
-                                    .getProblem()
-                                    .contains("node 4 lacks " + new ProgramId(NAME, 2)));
+            await(() ->
+                    state(nodes, 4)
+                            .getProblem()
+                            .contains("node 4 lacks " + new ProgramId(NAME, 2)));
             assertThat(new TestNamespaces(nodes).runs(4, "shop")).isFalse();
             assertThat(call(nodes, SHOP)).isEqualTo("version 2");
 
@@ -204,16 +202,9 @@ class NamespaceFeaturesTest {
         try (TestNodes nodes = upgraded(3, store)) {
             namespace.create(nodes, 3, "raft");
             await(() -> call(nodes, namespace).equals("version 2"));
-            await(
-                    () ->
-                            namespace
-                                    .replica(nodes, 3)
-                                    .versions()
-                                    .programs()
-                                    .used()
-                                    .values()
-                                    .stream()
-                                    .anyMatch(use -> use.program().equals(new ProgramId(NAME, 2))));
+            await(() ->
+                    namespace.replica(nodes, 3).versions().programs().used().values().stream()
+                            .anyMatch(use -> use.program().equals(new ProgramId(NAME, 2))));
 
             restart(nodes, 3, First.class);
             await(() -> whyNotReady(nodes, 3).contains(reason));

@@ -197,17 +197,16 @@ class NodeTest {
 
     private static Set<String> digests(TestNodes nodes) {
         return Stream.of(1, 2, 3)
-                .map(
-                        id -> {
-                            try (KvClient client = client(nodes.address(id))) {
-                                StatusReply status = get(client.status(true));
-                                return status.getDigestPosition()
-                                        + " "
-                                        + Bytes.copyOf(status.getDigest().toByteArray()).toHex();
-                            } catch (Exception e) {
-                                throw new AssertionError(e);
-                            }
-                        })
+                .map(id -> {
+                    try (KvClient client = client(nodes.address(id))) {
+                        StatusReply status = get(client.status(true));
+                        return status.getDigestPosition()
+                                + " "
+                                + Bytes.copyOf(status.getDigest().toByteArray()).toHex();
+                    } catch (Exception e) {
+                        throw new AssertionError(e);
+                    }
+                })
                 .collect(java.util.stream.Collectors.toSet());
     }
 
@@ -305,13 +304,11 @@ class NodeTest {
             nodes.stop(1);
             Path users = Files.writeString(directory.resolve("users"), "# nobody\n");
             Set<Thread> before = TestNodes.threads();
-            assertThatThrownBy(
-                            () ->
-                                    nodes.start(
-                                            1,
-                                            "server.users=" + users,
-                                            "server.node_token_file="
-                                                    + directory.resolve("absent")))
+            assertThatThrownBy(() ->
+                            nodes.start(
+                                    1,
+                                    "server.users=" + users,
+                                    "server.node_token_file=" + directory.resolve("absent")))
                     .hasMessageContaining("absent");
             TestNodes.awaitThreads(before);
         }

@@ -138,10 +138,9 @@ class OldPeersTest {
                     silent.start();
                     hasJoined = rejoin.start();
                     // Each survey asks for the members, and so does the constructor.
-                    TestNodes.await(
-                            () ->
-                                    Collections.frequency(calls, "members") > 2
-                                            || calls.contains("rejoinThroughOldPeers"));
+                    TestNodes.await(() ->
+                            Collections.frequency(calls, "members") > 2
+                                    || calls.contains("rejoinThroughOldPeers"));
                 }
                 nodes.start(2);
 

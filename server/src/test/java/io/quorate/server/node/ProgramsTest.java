@@ -159,21 +159,19 @@ class ProgramsTest {
             assertThat(status(nodes, lacking).getExplanation())
                     .startsWith("waits for program 'count'");
             // The program refuses this call, until the leader knows that it must not propose it.
-            await(
-                    () ->
-                            errorOf(client, ProgramCall.of("count", "-1"))
-                                    .startsWith("node " + lacking + " lacks program 'count'"));
+            await(() ->
+                    errorOf(client, ProgramCall.of("count", "-1"))
+                            .startsWith("node " + lacking + " lacks program 'count'"));
             assertThat(nodes.node(lacking).stopped().toCompletableFuture()).isNotDone();
 
             nodes.stop(lacking);
             withProgram(directory, () -> nodes.start(lacking));
             await(() -> errorOf(client, COUNT).isEmpty());
             assertThat(client.now().call(COUNT).toUtf8()).isEqualTo("4");
-            await(
-                    () ->
-                            status(nodes, lacking)
-                                    .getDigest()
-                                    .equals(status(nodes, lacking % 3 + 1).getDigest()));
+            await(() ->
+                    status(nodes, lacking)
+                            .getDigest()
+                            .equals(status(nodes, lacking % 3 + 1).getDigest()));
             assertThatThrownBy(() -> addStoppedNode(nodes)).hasMessageContaining("start it first");
             assertThat(errorOf(client, ProgramCall.of("cuont")))
                     .startsWith("there is no program 'cuont', only count");

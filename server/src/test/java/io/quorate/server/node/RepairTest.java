@@ -104,10 +104,8 @@ class RepairTest {
             KvClientConfig shortTimeout =
                     new KvClientConfig(List.of(nodes.address(1)), Duration.ofMillis(300), false);
             try (KvClient client = KvClient.create(shortTimeout)) {
-                assertThatThrownBy(
-                                () ->
-                                        client.put("default", Bytes.utf8("key 0"), Bytes.EMPTY)
-                                                .join())
+                assertThatThrownBy(() ->
+                                client.put("default", Bytes.utf8("key 0"), Bytes.EMPTY).join())
                         .hasCauseInstanceOf(KvClientException.class);
             }
             nodes.stop(1);

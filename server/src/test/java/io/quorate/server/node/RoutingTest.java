@@ -172,12 +172,11 @@ class RoutingTest {
             }
             nodes.start(1);
             try (KvClient client = at(nodes, 1, "grpc", Optional.empty())) {
-                TestNodes.await(
-                        () ->
-                                client.status(false)
-                                        .join()
-                                        .getExplanation()
-                                        .contains("1 of 3 voters is up"));
+                TestNodes.await(() ->
+                        client.status(false)
+                                .join()
+                                .getExplanation()
+                                .contains("1 of 3 voters is up"));
                 assertThatThrownBy(() -> client.now().put("default", KEY, KEY))
                         .hasMessageContaining("1 of 3 voters is up, 2 are needed");
             }

@@ -185,14 +185,13 @@ class ScanTest {
         List<KvEntry> all = new ArrayList<>();
         for (int from = 0; from < COUNT; from += 500) {
             int first = from;
-            client.runNow(
-                    transaction -> {
-                        for (int i = first; i < first + 500; i++) {
-                            KvEntry entry = entry(i);
-                            transaction.put(MAIN, entry.key(), entry.value());
-                        }
-                        return 0;
-                    });
+            client.runNow(transaction -> {
+                for (int i = first; i < first + 500; i++) {
+                    KvEntry entry = entry(i);
+                    transaction.put(MAIN, entry.key(), entry.value());
+                }
+                return 0;
+            });
             for (int i = first; i < first + 500; i++) {
                 all.add(entry(i));
             }

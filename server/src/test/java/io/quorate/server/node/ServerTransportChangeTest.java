@@ -102,10 +102,9 @@ class ServerTransportChangeTest {
         nodes.stop(3);
         nodes.start(3, sets.toArray(String[]::new));
         HistoryGate gate = new TestNamespaces(nodes).part(3, HistoryGate.class);
-        TestNodes.await(
-                () ->
-                        gate.links().stream()
-                                .allMatch(link -> link.connected() || link.problem().isPresent()));
+        TestNodes.await(() ->
+                gate.links().stream()
+                        .allMatch(link -> link.connected() || link.problem().isPresent()));
         assertThat(gate.links()).extracting(PeerLink::connects).containsExactly(0L, 0L);
     }
 

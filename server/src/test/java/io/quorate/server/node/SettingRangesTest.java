@@ -85,10 +85,8 @@ class SettingRangesTest {
     @Test
     void contradictionsInTheSettingsOfAnotherEngineAreAWarning() throws IOException {
         assertThat(read(file(), List.of("consensus.paxos.election_timeout=100ms")).warnings())
-                .anySatisfy(
-                        warning ->
-                                assertThat(warning)
-                                        .contains("paxos.election_timeout", "does not start"));
+                .anySatisfy(warning ->
+                        assertThat(warning).contains("paxos.election_timeout", "does not start"));
     }
 
     private Stream<Setting> ranges() {

@@ -54,12 +54,11 @@ class StoppedNodeTest {
             CompletableFuture<StatusReply> shown = new CompletableFuture<>();
             CompletableFuture<NodeStop> stopped =
                     node.stopped()
-                            .thenApply(
-                                    stop -> {
-                                        shown.complete(status(node.clientAddress()));
-                                        node.close();
-                                        return stop;
-                                    })
+                            .thenApply(stop -> {
+                                shown.complete(status(node.clientAddress()));
+                                node.close();
+                                return stop;
+                            })
                             .toCompletableFuture();
             BreakingStorageProvider.breakDisk(nodes.config(broken).dataDirectory());
             // The leader cannot tell whether this takes effect.

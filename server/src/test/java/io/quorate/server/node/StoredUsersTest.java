@@ -83,12 +83,11 @@ class StoredUsersTest {
     private static void change(
             TestNodes nodes, int node, @Nullable KvToken as, Consumer<UserEditor> edit) {
         try (KvAdmin admin = KvAdmin.create(config(nodes, node, as))) {
-            admin.changeUsers(
-                    table -> {
-                        UserEditor editor = new UserEditor(table);
-                        edit.accept(editor);
-                        return editor.table();
-                    });
+            admin.changeUsers(table -> {
+                UserEditor editor = new UserEditor(table);
+                edit.accept(editor);
+                return editor.table();
+            });
         }
     }
 
@@ -237,17 +236,15 @@ class StoredUsersTest {
         }
         assertThat(audit(3))
                 .singleElement()
-                .satisfies(
-                        line -> {
-                            assertThat(line)
-                                    .containsEntry("kind", "deletion")
-                                    .containsEntry("user", "shop")
-                                    .containsEntry("position_exact", true)
-                                    .containsEntry("target", "prefix 'shop/\"\\x0a' in 'default'")
-                                    .containsKeys("time", "address");
-                            assertThat(((Number) line.get("position")).longValue())
-                                    .isEqualTo(version);
-                        });
+                .satisfies(line -> {
+                    assertThat(line)
+                            .containsEntry("kind", "deletion")
+                            .containsEntry("user", "shop")
+                            .containsEntry("position_exact", true)
+                            .containsEntry("target", "prefix 'shop/\"\\x0a' in 'default'")
+                            .containsKeys("time", "address");
+                    assertThat(((Number) line.get("position")).longValue()).isEqualTo(version);
+                });
     }
 
     private static WriteRequest.Builder deletion(String prefix) {
@@ -293,16 +290,12 @@ class StoredUsersTest {
                     rescue,
                     editor -> editor.put(user("ops", OPS).setRole("admin").build()));
             change(nodes, 1, OPS, editor -> editor.setLoginRequired(false));
-            assertThatThrownBy(
-                            () ->
-                                    change(
-                                            nodes,
-                                            3,
-                                            rescue,
-                                            editor ->
-                                                    editor.put(
-                                                            user("rescue", KvToken.of("x"))
-                                                                    .build())))
+            assertThatThrownBy(() ->
+                            change(
+                                    nodes,
+                                    3,
+                                    rescue,
+                                    editor -> editor.put(user("rescue", KvToken.of("x")).build())))
                     .hasMessageContaining("is in the file server.users");
         }
     }

@@ -312,24 +312,18 @@ class SwitchEngineTest {
     }
 
     private void awaitGeneration(int generation, int... ids) {
-        TestNodes.await(
-                () ->
-                        IntStream.of(ids)
-                                .mapToObj(this::status)
-                                .allMatch(
-                                        node ->
-                                                node.getGeneration() == generation
-                                                        && node.getEngineChange().isEmpty()));
+        TestNodes.await(() ->
+                IntStream.of(ids)
+                        .mapToObj(this::status)
+                        .allMatch(node ->
+                                node.getGeneration() == generation
+                                        && node.getEngineChange().isEmpty()));
     }
 
     private void awaitSameState(int... ids) {
-        TestNodes.await(
-                () ->
-                        IntStream.of(ids)
-                                        .mapToObj(id -> status(id, true).getDigest())
-                                        .distinct()
-                                        .count()
-                                == 1);
+        TestNodes.await(() ->
+                IntStream.of(ids).mapToObj(id -> status(id, true).getDigest()).distinct().count()
+                        == 1);
     }
 
     private StatusReply status(int id) {

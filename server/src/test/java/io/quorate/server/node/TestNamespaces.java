@@ -69,11 +69,8 @@ public final class TestNamespaces {
                         namespace
                                 .addAllJoining(
                                         Stream.of(replicas)
-                                                .filter(
-                                                        node ->
-                                                                !namespace
-                                                                        .getNodesList()
-                                                                        .contains(node))
+                                                .filter(node ->
+                                                        !namespace.getNodesList().contains(node))
                                                 .toList())
                                 .clearNodes()
                                 .addAllNodes(List.of(replicas))

@@ -220,27 +220,22 @@ public final class TestNodes implements AutoCloseable {
         int found = leader;
         boolean agreed =
                 running.values().stream()
-                        .allMatch(
-                                node ->
-                                        node.engineStatus()
-                                                .orElseThrow()
-                                                .leader()
-                                                .map(NodeId::value)
-                                                .orElse(0)
-                                                .equals(found));
+                        .allMatch(node ->
+                                node.engineStatus()
+                                        .orElseThrow()
+                                        .leader()
+                                        .map(NodeId::value)
+                                        .orElse(0)
+                                        .equals(found));
         return agreed ? leader : 0;
     }
 
     /** Waits until a node's status, which trails its replies by up to a tick, shows a version. */
     void awaitApplied(int id, long version) {
-        await(
-                () ->
-                        node(id).engineStatus()
-                                .filter(
-                                        status ->
-                                                Math.min(status.decided(), status.applied())
-                                                        >= version)
-                                .isPresent());
+        await(() ->
+                node(id).engineStatus()
+                        .filter(status -> Math.min(status.decided(), status.applied()) >= version)
+                        .isPresent());
     }
 
     /** The number of other nodes that a leader has heard from lately. */
@@ -290,11 +285,10 @@ public final class TestNodes implements AutoCloseable {
      * Waits until no thread runs that is not among {@code before}, but for those of shared pools.
      */
     static void awaitThreads(Set<Thread> before) {
-        await(
-                () ->
-                        threads().stream()
-                                .filter(thread -> !before.contains(thread))
-                                .noneMatch(thread -> !isShared(thread)));
+        await(() ->
+                threads().stream()
+                        .filter(thread -> !before.contains(thread))
+                        .noneMatch(thread -> !isShared(thread)));
     }
 
     /** The threads of the JDK, and of the pool that all clients share, stay idle for a minute. */

@@ -51,11 +51,10 @@ public record TestedNamespace(String name) {
      */
     int awaitLeader(TestNodes nodes) {
         nodes.ids().forEach(node -> replica(nodes, node));
-        return TestNodes.awaitPresent(
-                () ->
-                        nodes.ids().stream()
-                                .filter(node -> replica(nodes, node).engine().status().leading())
-                                .findFirst());
+        return TestNodes.awaitPresent(() ->
+                nodes.ids().stream()
+                        .filter(node -> replica(nodes, node).engine().status().leading())
+                        .findFirst());
     }
 
     /** Until a node runs its own replica, it relays reads to another. */

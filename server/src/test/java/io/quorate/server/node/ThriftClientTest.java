@@ -117,17 +117,16 @@ class ThriftClientTest {
     }
 
     private static Committed<Long> increment(KvClient client) {
-        return client.runNow(
-                transaction -> {
-                    long now =
-                            transaction
-                                    .get(MAIN, KEY)
-                                    .join()
-                                    .map(text -> Long.parseLong(text.toUtf8()))
-                                    .orElse(0L);
-                    transaction.put(MAIN, KEY, Bytes.utf8("" + (now + 1)));
-                    return now + 1;
-                });
+        return client.runNow(transaction -> {
+            long now =
+                    transaction
+                            .get(MAIN, KEY)
+                            .join()
+                            .map(text -> Long.parseLong(text.toUtf8()))
+                            .orElse(0L);
+            transaction.put(MAIN, KEY, Bytes.utf8("" + (now + 1)));
+            return now + 1;
+        });
     }
 
     @Test

@@ -112,10 +112,9 @@ class TlsClientTest {
     /** The call fails, and nothing can have happened: the request never left. */
     private static void assertRefused(Node node, String protocol, Optional<KvTls> tls) {
         try (KvClient client = client(node, protocol, tls, 1)) {
-            assertThatThrownBy(
-                            () ->
-                                    client.get("default", KEY, io.quorate.api.ReadMode.LINEARIZABLE)
-                                            .get(60, TimeUnit.SECONDS))
+            assertThatThrownBy(() ->
+                            client.get("default", KEY, io.quorate.api.ReadMode.LINEARIZABLE)
+                                    .get(60, TimeUnit.SECONDS))
                     .cause()
                     .isInstanceOf(KvClientException.class);
         }

@@ -72,11 +72,10 @@ class TokenRotationTest {
             assertThat(watch.next().key()).isEqualTo(BEFORE);
 
             rotate();
-            TestNodes.await(
-                    () ->
-                            fixed.readVersion(ReadMode.LINEARIZABLE)
-                                    .handle((v, failure) -> failure != null)
-                                    .join());
+            TestNodes.await(() ->
+                    fixed.readVersion(ReadMode.LINEARIZABLE)
+                            .handle((v, failure) -> failure != null)
+                            .join());
             writer.put(MAIN, AFTER, AFTER).join();
             assertThat(watch.next().key()).isEqualTo(AFTER);
 

@@ -87,27 +87,26 @@ class TopTest {
     private static void addUsers(TestNodes nodes) {
         TestNodes.await(() -> nodes.inTouch(1) == 2);
         try (KvAdmin admin = KvAdmin.create(at(nodes, 1, ""))) {
-            admin.changeUsers(
-                    table -> {
-                        UserEditor editor = new UserEditor(table);
-                        editor.put(user("root").setRole("admin").build());
-                        editor.put(user("reader").setRole("read").build());
-                        editor.put(user("prometheus").setRole("monitor").build());
-                        editor.put(
-                                user("onedb")
-                                        .setRole("read")
-                                        .setRedisLimits(RedisLimits.newBuilder().addDatabases(1))
-                                        .build());
-                        editor.put(
-                                user("tenant")
-                                        .addGrants(
-                                                Grants.ofPrefix(Space.KEYS, Bytes.utf8("hidden"))
-                                                        .setRead(true)
-                                                        .setWrite(true))
-                                        .build());
-                        editor.setLoginRequired(true);
-                        return editor.table();
-                    });
+            admin.changeUsers(table -> {
+                UserEditor editor = new UserEditor(table);
+                editor.put(user("root").setRole("admin").build());
+                editor.put(user("reader").setRole("read").build());
+                editor.put(user("prometheus").setRole("monitor").build());
+                editor.put(
+                        user("onedb")
+                                .setRole("read")
+                                .setRedisLimits(RedisLimits.newBuilder().addDatabases(1))
+                                .build());
+                editor.put(
+                        user("tenant")
+                                .addGrants(
+                                        Grants.ofPrefix(Space.KEYS, Bytes.utf8("hidden"))
+                                                .setRead(true)
+                                                .setWrite(true))
+                                .build());
+                editor.setLoginRequired(true);
+                return editor.table();
+            });
         }
     }
 
@@ -210,16 +209,15 @@ class TopTest {
             client.commit(
                             Transaction.blind(
                                     IntStream.range(0, 1_200)
-                                            .mapToObj(
-                                                    i ->
-                                                            new Mutation.Put(
-                                                                    "default",
-                                                                    Bytes.utf8("k" + i),
-                                                                    Bytes.wrap(
-                                                                            new byte
-                                                                                    [i == 999
-                                                                                            ? 5_000
-                                                                                            : 1])))
+                                            .mapToObj(i ->
+                                                    new Mutation.Put(
+                                                            "default",
+                                                            Bytes.utf8("k" + i),
+                                                            Bytes.wrap(
+                                                                    new byte
+                                                                            [i == 999
+                                                                                    ? 5_000
+                                                                                    : 1])))
                                             .toArray(Mutation[]::new)))
                     .join();
             client.put("files", Bytes.utf8("big\n"), Bytes.wrap(new byte[9_000])).join();
@@ -232,13 +230,12 @@ class TopTest {
             assertThat(stored.getScanned()).isEqualTo(1_201);
             assertThat(stored.getCount()).isEqualTo(1_201);
             assertThat(stored.getLargestList())
-                    .extracting(
-                            size ->
-                                    size.getSubject().getScope()
-                                            + "/"
-                                            + size.getSubject().getKey()
-                                            + " "
-                                            + size.getBytes())
+                    .extracting(size ->
+                            size.getSubject().getScope()
+                                    + "/"
+                                    + size.getSubject().getKey()
+                                    + " "
+                                    + size.getBytes())
                     .startsWith("files/big\\x0a 9004", "/k999 5004");
         }
     }

@@ -66,18 +66,13 @@ class WrongClockTest {
 
     private static void makeLeader(List<ConsensusEngine> engines, int node) {
         ConsensusEngine target = engines.get(node - 1);
-        TestNodes.await(
-                () -> {
-                    engines.stream()
-                            .filter(engine -> !engine.equals(target) && engine.status().leading())
-                            .forEach(engine -> tryTransfer(engine, node));
-                    return engines.stream()
-                            .allMatch(
-                                    each ->
-                                            each.status()
-                                                    .leader()
-                                                    .equals(Optional.of(NodeId.of(node))));
-                });
+        TestNodes.await(() -> {
+            engines.stream()
+                    .filter(engine -> !engine.equals(target) && engine.status().leading())
+                    .forEach(engine -> tryTransfer(engine, node));
+            return engines.stream()
+                    .allMatch(each -> each.status().leader().equals(Optional.of(NodeId.of(node))));
+        });
     }
 
     private static void tryTransfer(ConsensusEngine leader, int node) {

@@ -63,11 +63,10 @@ class NamespacePagesTest {
                         .doesNotContain("shop", "jobs");
             }
 
-            TestNodes.await(
-                    () ->
-                            !get(nodes, 1, "/namespaces/shop/cluster", OF_SHOP)
-                                    .body()
-                                    .contains("does not answer"));
+            TestNodes.await(() ->
+                    !get(nodes, 1, "/namespaces/shop/cluster", OF_SHOP)
+                            .body()
+                            .contains("does not answer"));
             assertThat(get(nodes, 1, "/namespaces/shop/cluster", OF_SHOP).body())
                     .contains("\"namespace\":\"shop\"", "--namespace shop")
                     .doesNotContain("jobs", directory.toString());

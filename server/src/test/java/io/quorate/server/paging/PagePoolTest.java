@@ -64,11 +64,10 @@ class PagePoolTest {
     void regionsThatEvictEachOtherKeepWhatWasWritten() {
         CompletableFuture.allOf(
                         IntStream.range(0, 6)
-                                .mapToObj(
-                                        seed ->
-                                                CompletableFuture.runAsync(
-                                                        () -> appendAndRead(new Random(seed)),
-                                                        task -> new Thread(task).start()))
+                                .mapToObj(seed ->
+                                        CompletableFuture.runAsync(
+                                                () -> appendAndRead(new Random(seed)),
+                                                task -> new Thread(task).start()))
                                 .toArray(CompletableFuture<?>[]::new))
                 .join();
         assertThat(pool.residentBytes()).isZero();

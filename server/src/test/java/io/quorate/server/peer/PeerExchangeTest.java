@@ -55,11 +55,10 @@ class PeerExchangeTest {
         second.setOwnClientAddress("10.0.0.2:7");
         peers.advance(100);
         assertThat(List.of(directory, second))
-                .allSatisfy(
-                        each ->
-                                assertThat(members)
-                                        .extracting(each::clientAddress)
-                                        .containsExactly("db1:5", "10.0.0.2:7", "db3:9"));
+                .allSatisfy(each ->
+                        assertThat(members)
+                                .extracting(each::clientAddress)
+                                .containsExactly("db1:5", "10.0.0.2:7", "db3:9"));
 
         second.setOwnClientAddress("x");
         peers.advance(2_000);

@@ -101,11 +101,10 @@ class NamespaceRoutingTest {
                     new ServerSocket(port + 3, 1, InetAddress.getLoopbackAddress())) {
                 namespaces.edit(1, "shop", shop -> shop.putPorts("grpc", port));
                 KvConnection shared = connect(nodes.address(4), KvSecurity.NONE);
-                TestNodes.await(
-                        () ->
-                                call(shared, KvMethod.STATUS, StatusRequest.getDefaultInstance())
-                                        .toString()
-                                        .contains(":" + taken.getLocalPort()));
+                TestNodes.await(() ->
+                        call(shared, KvMethod.STATUS, StatusRequest.getDefaultInstance())
+                                .toString()
+                                .contains(":" + taken.getLocalPort()));
                 TestNodes.await(() -> portAtFourth(namespaces) == PortState.FAILED);
                 assertThat(addressOfFourth(namespaces)).isEmpty();
             }
@@ -201,23 +200,19 @@ class NamespaceRoutingTest {
                                                     KvMethod.LOGIN,
                                                     login)
                                             .getToken()));
-            TestNodes.await(
-                    () ->
-                            refusal(nodes, KvSecurity.NONE.inNamespace("young"))
-                                    .contains("is not ready yet"));
+            TestNodes.await(() ->
+                    refusal(nodes, KvSecurity.NONE.inNamespace("young"))
+                            .contains("is not ready yet"));
             assertThat(refusal(nodes, KvSecurity.NONE.inNamespace("nosuch")))
                     .contains("no such namespace");
             assertThat(
                             Stream.of("shop", "young", "nosuch")
-                                    .map(
-                                            name ->
-                                                    refusal(
-                                                                    nodes,
-                                                                    KvSecurity.NONE.showing(
-                                                                            KvToken.of(
-                                                                                    name
-                                                                                            + ".wrong")))
-                                                            .replace(name, ""))
+                                    .map(name ->
+                                            refusal(
+                                                            nodes,
+                                                            KvSecurity.NONE.showing(
+                                                                    KvToken.of(name + ".wrong")))
+                                                    .replace(name, ""))
                                     .distinct())
                     .hasSize(1);
             Meters ofDefault = namespaces.replica(2, "default").meters();
@@ -228,26 +223,19 @@ class NamespaceRoutingTest {
                 String address = nodes.address(2, protocol);
                 assertThat(call(connect(protocol, address, alice), KvMethod.GET, GET).getFound())
                         .isTrue();
-                assertThatThrownBy(
-                                () ->
-                                        IntStream.range(0, 20)
-                                                .forEach(
-                                                        i ->
-                                                                call(
-                                                                        connect(
-                                                                                protocol, address,
-                                                                                alice),
-                                                                        KvMethod.GET,
-                                                                        GET)))
+                assertThatThrownBy(() ->
+                                IntStream.range(0, 20)
+                                        .forEach(i ->
+                                                call(
+                                                        connect(protocol, address, alice),
+                                                        KvMethod.GET,
+                                                        GET)))
                         .hasMessageContaining("server.connections_max");
-                TestNodes.await(
-                        () ->
-                                connect(protocol, address, KvSecurity.NONE)
-                                        .call(KvMethod.GET, GET, PATIENCE_NANOS)
-                                        .handle(
-                                                (reply, failure) ->
-                                                        reply != null && !reply.getFound())
-                                        .join());
+                TestNodes.await(() ->
+                        connect(protocol, address, KvSecurity.NONE)
+                                .call(KvMethod.GET, GET, PATIENCE_NANOS)
+                                .handle((reply, failure) -> reply != null && !reply.getFound())
+                                .join());
                 disconnect();
                 KvFrontEnd port =
                         namespaces.part(2, OpenPorts.class).frontEnd(protocol).orElseThrow();
@@ -256,17 +244,12 @@ class NamespaceRoutingTest {
 
             nodes.stop(1);
             KvConnection orphan = connect(nodes.address(2), alice);
-            TestNodes.await(
-                    () ->
-                            catchThrowable(
-                                            () ->
-                                                    orphan.call(
-                                                                    KvMethod.WRITE,
-                                                                    put("k0", 2),
-                                                                    PATIENCE_NANOS)
-                                                            .join())
-                                    .getMessage()
-                                    .contains("the namespace cannot be served now"));
+            TestNodes.await(() ->
+                    catchThrowable(() ->
+                                    orphan.call(KvMethod.WRITE, put("k0", 2), PATIENCE_NANOS)
+                                            .join())
+                            .getMessage()
+                            .contains("the namespace cannot be served now"));
             TestNodes.await(() -> namespaces.replica(2, "default").health().state().isServing());
         }
     }
@@ -297,11 +280,10 @@ class NamespaceRoutingTest {
     }
 
     private String refusal(TestNodes nodes, KvSecurity security) {
-        return catchThrowable(
-                        () ->
-                                connect(nodes.address(2), security)
-                                        .call(KvMethod.GET, GET, PATIENCE_NANOS)
-                                        .join())
+        return catchThrowable(() ->
+                        connect(nodes.address(2), security)
+                                .call(KvMethod.GET, GET, PATIENCE_NANOS)
+                                .join())
                 .getMessage();
     }
 
@@ -337,26 +319,20 @@ class NamespaceRoutingTest {
                 .isEqualTo(addresses);
         List<KvConnection> replicas =
                 addresses.stream().map(address -> connect(address, KvSecurity.NONE)).toList();
-        TestNodes.await(
-                () ->
-                        replicas.stream()
-                                .anyMatch(
-                                        replica ->
-                                                replica.call(
-                                                                KvMethod.MEMBERS,
-                                                                MembersRequest.getDefaultInstance(),
-                                                                PATIENCE_NANOS)
-                                                        .handle(
-                                                                (reply, failure) ->
-                                                                        failure != null
-                                                                                && addresses
-                                                                                        .contains(
-                                                                                                KvFailure
-                                                                                                        .of(
-                                                                                                                failure)
-                                                                                                        .detail()
-                                                                                                        .getLeaderClientAddress()))
-                                                        .join()));
+        TestNodes.await(() ->
+                replicas.stream()
+                        .anyMatch(replica ->
+                                replica.call(
+                                                KvMethod.MEMBERS,
+                                                MembersRequest.getDefaultInstance(),
+                                                PATIENCE_NANOS)
+                                        .handle((reply, failure) ->
+                                                failure != null
+                                                        && addresses.contains(
+                                                                KvFailure.of(failure)
+                                                                        .detail()
+                                                                        .getLeaderClientAddress()))
+                                        .join()));
         call(relayed, KvMethod.TOP, TopRequest.getDefaultInstance());
         call(relayed, KvMethod.DIGESTS, DigestsRequest.getDefaultInstance());
         call(relayed, KvMethod.GET_USERS, GetUsersRequest.getDefaultInstance());
@@ -367,18 +343,16 @@ class NamespaceRoutingTest {
                                         TakeSnapshotRequest.getDefaultInstance())
                                 .getNode())
                 .isBetween(1, 3);
-        TestNodes.await(
-                () ->
-                        succeeds(
+        TestNodes.await(() ->
+                succeeds(
+                        relayed,
+                        KvMethod.TRANSFER_LEADERSHIP,
+                        TransferLeadershipRequest.getDefaultInstance()));
+        assertThatThrownBy(() ->
+                        call(
                                 relayed,
-                                KvMethod.TRANSFER_LEADERSHIP,
-                                TransferLeadershipRequest.getDefaultInstance()));
-        assertThatThrownBy(
-                        () ->
-                                call(
-                                        relayed,
-                                        KvMethod.CHANGE_MEMBERS,
-                                        ChangeMembersRequest.getDefaultInstance()))
+                                KvMethod.CHANGE_MEMBERS,
+                                ChangeMembersRequest.getDefaultInstance()))
                 .hasMessageContaining("quorate cluster rebalance");
     }
 
@@ -386,16 +360,12 @@ class NamespaceRoutingTest {
         try (BlockingSink<WatchReply> watch = watch(relayed)) {
             ChangeEngineRequest change =
                     ChangeEngineRequest.newBuilder().setEngine("paxos").build();
-            TestNodes.await(
-                    () ->
-                            succeeds(relayed, KvMethod.CHANGE_ENGINE, change)
-                                    || call(
-                                                    relayed,
-                                                    KvMethod.MEMBERS,
-                                                    MembersRequest.getDefaultInstance())
-                                            .getEngine()
-                                            .getName()
-                                            .equals("paxos"));
+            TestNodes.await(() ->
+                    succeeds(relayed, KvMethod.CHANGE_ENGINE, change)
+                            || call(relayed, KvMethod.MEMBERS, MembersRequest.getDefaultInstance())
+                                    .getEngine()
+                                    .getName()
+                                    .equals("paxos"));
             long version = call(relayed, KvMethod.WRITE, put("watched", 1)).getVersion();
             TestNodes.await(() -> next(watch).orElseThrow().getThroughVersion() >= version);
         }
@@ -412,13 +382,12 @@ class NamespaceRoutingTest {
     /** All replies of a stream, which is opened again after a change of the leader. */
     private static <Q extends Message, A extends Message> List<A> read(
             KvConnection connection, KvMethod<Q, A> method, Q request) {
-        return retrying(
-                () -> {
-                    try (BlockingSink<A> stream = new BlockingSink<>()) {
-                        stream.open(connection, method, request);
-                        return drain(stream);
-                    }
-                });
+        return retrying(() -> {
+            try (BlockingSink<A> stream = new BlockingSink<>()) {
+                stream.open(connection, method, request);
+                return drain(stream);
+            }
+        });
     }
 
     private static int consecutivePorts(int count) throws IOException {
@@ -448,27 +417,25 @@ class NamespaceRoutingTest {
 
     private static <Q extends Message, A extends Message> A call(
             KvConnection connection, KvMethod<Q, A> method, Q request) {
-        return retrying(
-                () -> {
-                    connection.reconnect();
-                    return connection.call(method, request, PATIENCE_NANOS).join();
-                });
+        return retrying(() -> {
+            connection.reconnect();
+            return connection.call(method, request, PATIENCE_NANOS).join();
+        });
     }
 
     /** Retries through changes of the leader, which balancing causes. */
     private static <T> T retrying(Supplier<T> attempt) {
         List<T> results = new ArrayList<>();
-        TestNodes.await(
-                () -> {
-                    try {
-                        return results.add(attempt.get());
-                    } catch (CompletionException | KvFailure e) {
-                        if (!PASSING.contains(KvFailure.of(e).detail().getCode())) {
-                            throw KvFailure.of(e);
-                        }
-                        return false;
-                    }
-                });
+        TestNodes.await(() -> {
+            try {
+                return results.add(attempt.get());
+            } catch (CompletionException | KvFailure e) {
+                if (!PASSING.contains(KvFailure.of(e).detail().getCode())) {
+                    throw KvFailure.of(e);
+                }
+                return false;
+            }
+        });
         return results.get(0);
     }
 

@@ -79,13 +79,12 @@ class ClusterHealthTest {
 
     @Test
     void nodeThatDoesNotLeadNamesTheOneThatDoes() {
-        assertThatThrownBy(
-                        () ->
-                                ClusterHealth.replicated(
-                                        status(false, 1, 1),
-                                        QuorumRule.MAJORITY,
-                                        DOWN_AFTER,
-                                        Member::clientAddress))
+        assertThatThrownBy(() ->
+                        ClusterHealth.replicated(
+                                status(false, 1, 1),
+                                QuorumRule.MAJORITY,
+                                DOWN_AFTER,
+                                Member::clientAddress))
                 .isInstanceOfSatisfying(
                         ConsensusException.class,
                         refusal ->

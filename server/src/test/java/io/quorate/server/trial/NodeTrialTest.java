@@ -159,11 +159,10 @@ class NodeTrialTest {
     }
 
     private Optional<String> trial(Path node) {
-        return problem(
-                () -> {
-                    Path log = node.resolve("consensus");
-                    NodeTrial.run(node, storages, log, report(log));
-                });
+        return problem(() -> {
+            Path log = node.resolve("consensus");
+            NodeTrial.run(node, storages, log, report(log));
+        });
     }
 
     private StorageReport report(Path log) {
@@ -189,48 +188,46 @@ class NodeTrialTest {
 
     /** Starts the parts of a node that have files. */
     private Optional<String> start(Path node) {
-        return problem(
-                () -> {
-                    KvStoreProvider stores = KvStoreProvider.all().named("rocksdb");
-                    StorageContext place =
-                            new StorageContext(
-                                    new io.quorate.api.ClusterId("quorate"),
-                                    NodeId.of(1),
-                                    engine,
-                                    node.resolve("consensus"),
-                                    Settings.of(storages, Map.of("segment_bytes", SEGMENT_BYTES)));
-                    EngineProvider engines = Providers.engines().named(engine);
-                    try (Storage storage = storages.open(place);
-                            KvStore store =
-                                    stores.open(
-                                            new KvStoreContext(
-                                                    node.resolve("kv"),
-                                                    KvLimits.DEFAULT,
-                                                    false,
-                                                    Settings.defaults(stores)));
-                            ConsensusEngine running =
-                                    engines.create(
-                                            new EngineContext(
-                                                    place.cluster(),
-                                                    0,
-                                                    0,
-                                                    place.node(),
-                                                    Membership.initial(
-                                                            List.of(
-                                                                    Member.voter(NodeId.of(1), "a"),
-                                                                    Member.voter(
-                                                                            NodeId.of(2), "b"))),
-                                                    new NoTransport(),
-                                                    storage,
-                                                    new KvStateMachine(new VersionedStore(store)),
-                                                    EngineLimits.DEFAULT,
-                                                    Settings.defaults(engines),
-                                                    0))) {
-                        assertThat(HistoryStore.idIn(storage)).isPresent();
-                        store.verify();
-                        running.start();
-                    }
-                });
+        return problem(() -> {
+            KvStoreProvider stores = KvStoreProvider.all().named("rocksdb");
+            StorageContext place =
+                    new StorageContext(
+                            new io.quorate.api.ClusterId("quorate"),
+                            NodeId.of(1),
+                            engine,
+                            node.resolve("consensus"),
+                            Settings.of(storages, Map.of("segment_bytes", SEGMENT_BYTES)));
+            EngineProvider engines = Providers.engines().named(engine);
+            try (Storage storage = storages.open(place);
+                    KvStore store =
+                            stores.open(
+                                    new KvStoreContext(
+                                            node.resolve("kv"),
+                                            KvLimits.DEFAULT,
+                                            false,
+                                            Settings.defaults(stores)));
+                    ConsensusEngine running =
+                            engines.create(
+                                    new EngineContext(
+                                            place.cluster(),
+                                            0,
+                                            0,
+                                            place.node(),
+                                            Membership.initial(
+                                                    List.of(
+                                                            Member.voter(NodeId.of(1), "a"),
+                                                            Member.voter(NodeId.of(2), "b"))),
+                                            new NoTransport(),
+                                            storage,
+                                            new KvStateMachine(new VersionedStore(store)),
+                                            EngineLimits.DEFAULT,
+                                            Settings.defaults(engines),
+                                            0))) {
+                assertThat(HistoryStore.idIn(storage)).isPresent();
+                store.verify();
+                running.start();
+            }
+        });
     }
 
     private String engine = "";

@@ -24,14 +24,12 @@ class TunnelsTest {
     void shortCallTakesOneRoundTripAndLeavesNothingRunning() {
         network.onAccept = end -> end.echoes = true;
         List<End> opened = new ArrayList<>();
-        Burst.run(
-                () ->
-                        List.of("a", "b")
-                                .forEach(
-                                        name -> {
-                                            opened.add(network.open(name, 2));
-                                            opened.get(opened.size() - 1).tunnel.send(HELLO);
-                                        }));
+        Burst.run(() ->
+                List.of("a", "b")
+                        .forEach(name -> {
+                            opened.add(network.open(name, 2));
+                            opened.get(opened.size() - 1).tunnel.send(HELLO);
+                        }));
         network.time.advance(2);
 
         assertThat(opened).allSatisfy(end -> assertThat(end.messages).containsExactly(HELLO));
@@ -79,9 +77,8 @@ class TunnelsTest {
         }
         sent.keySet().forEach(end -> end.tunnel.setReading(true));
         faulty.time.advance(120_000);
-        sent.forEach(
-                (end, messages) ->
-                        check(faulty, end, messages, isHarsh, "seed " + seed + ", " + end.name));
+        sent.forEach((end, messages) ->
+                check(faulty, end, messages, isHarsh, "seed " + seed + ", " + end.name));
         return (int) sent.keySet().stream().filter(end -> end.failure.isEmpty()).count();
     }
 
@@ -92,11 +89,10 @@ class TunnelsTest {
                         .filter(other -> other.name.equals(end.name) && !other.messages.isEmpty())
                         .toList();
         assertThat(others.size()).as(what).isLessThanOrEqualTo(1);
-        others.forEach(
-                other ->
-                        assertThat(other.messages.equals(sent.subList(0, other.messages.size())))
-                                .as(what)
-                                .isTrue());
+        others.forEach(other ->
+                assertThat(other.messages.equals(sent.subList(0, other.messages.size())))
+                        .as(what)
+                        .isTrue());
         assertThat(
                         end.messages.equals(
                                 end.failure.isEmpty()

@@ -36,11 +36,9 @@ class CallerLookupTest {
                         new Caller(
                                 Optional.empty(),
                                 Optional.ofNullable(subject)
-                                        .map(
-                                                name ->
-                                                        new CertificateOwner(
-                                                                new X500Principal(name),
-                                                                List.of())),
+                                        .map(name ->
+                                                new CertificateOwner(
+                                                        new X500Principal(name), List.of())),
                                 Optional.ofNullable(token)));
     }
 

@@ -146,9 +146,8 @@ class LoginsTest {
     }
 
     private static String codeOf(CompletableFuture<KvToken> login) {
-        return login.handle(
-                        (token, failure) ->
-                                failure == null ? "OK" : KvFailure.of(failure).detail().getCode())
+        return login.handle((token, failure) ->
+                        failure == null ? "OK" : KvFailure.of(failure).detail().getCode())
                 .getNow("waits");
     }
 
@@ -201,14 +200,12 @@ class LoginsTest {
                         });
         List<CompletableFuture<KvToken>> all =
                 IntStream.range(0, 50)
-                        .mapToObj(
-                                i ->
-                                        slow.check(
-                                                Optional.of(
-                                                        com.google.common.net.InetAddresses
-                                                                .fromInteger(i)),
-                                                account("default", "shop"),
-                                                Bytes.utf8("right")))
+                        .mapToObj(i ->
+                                slow.check(
+                                        Optional.of(
+                                                com.google.common.net.InetAddresses.fromInteger(i)),
+                                        account("default", "shop"),
+                                        Bytes.utf8("right")))
                         .toList();
         scheduler.advance(0);
         running.complete(KvToken.of(Passwords.sha256(Bytes.utf8("right")).toHex()));

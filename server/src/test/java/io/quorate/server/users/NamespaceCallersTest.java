@@ -79,12 +79,11 @@ class NamespaceCallersTest {
     private static String who(CallerLookup callers, KvCaller caller) {
         Rights rights = callers.identify(caller);
         return rights.role()
-                .map(
-                        role ->
-                                rights.user()
-                                        + " "
-                                        + role.word()
-                                        + (rights.isOperator() ? " operator" : ""))
+                .map(role ->
+                        rights.user()
+                                + " "
+                                + role.word()
+                                + (rights.isOperator() ? " operator" : ""))
                 .orElse(REFUSED);
     }
 
@@ -246,12 +245,11 @@ class NamespaceCallersTest {
     void confinedAdminGainsNothingByChangingUsers() {
         addConfinedAdmin();
         UserTable changed =
-                confinedChange(
-                        users -> {
-                            add(users, "cache", "admin");
-                            add(users, "spy", "monitor");
-                            users.put(UserEditor.newUser("root").addPolicies("root").build());
-                        });
+                confinedChange(users -> {
+                    add(users, "cache", "admin");
+                    add(users, "spy", "monitor");
+                    users.put(UserEditor.newUser("root").addPolicies("root").build());
+                });
 
         assertThat(changed.getUsersList())
                 .hasSize(4)

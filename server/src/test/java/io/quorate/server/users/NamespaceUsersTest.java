@@ -95,10 +95,9 @@ class NamespaceUsersTest {
             nodes.stop(1);
             assertThat(last).isCompletedExceptionally();
             assertThat(Files.readAllLines(audit))
-                    .anyMatch(
-                            line ->
-                                    line.contains("add user")
-                                            && line.matches(".*\"namespace\": ?\"shop\".*"));
+                    .anyMatch(line ->
+                            line.contains("add user")
+                                    && line.matches(".*\"namespace\": ?\"shop\".*"));
         }
     }
 

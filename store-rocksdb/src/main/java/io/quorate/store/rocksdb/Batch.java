@@ -105,15 +105,11 @@ final class Batch {
      */
     private long overwrittenBytes() {
         return replaced.entrySet().stream()
-                .mapToLong(
-                        row ->
-                                row.getValue()
-                                        .map(
-                                                value ->
-                                                        row.getKey().size()
-                                                                + sizeOf(value)
-                                                                + ROW_OVERHEAD_BYTES)
-                                        .orElse(0L))
+                .mapToLong(row ->
+                        row.getValue()
+                                .map(value ->
+                                        row.getKey().size() + sizeOf(value) + ROW_OVERHEAD_BYTES)
+                                .orElse(0L))
                 .sum();
     }
 
@@ -127,10 +123,9 @@ final class Batch {
     }
 
     void undoCommand() {
-        replaced.forEach(
-                (key, before) ->
-                        before.ifPresentOrElse(
-                                value -> changes.put(key, value), () -> changes.remove(key)));
+        replaced.forEach((key, before) ->
+                before.ifPresentOrElse(
+                        value -> changes.put(key, value), () -> changes.remove(key)));
         forgetCommand();
     }
 
@@ -138,15 +133,13 @@ final class Batch {
     List<PositionedOperation> take(long position) {
         reserved.clear();
         List<PositionedOperation> operations = new ArrayList<>(changes.size());
-        changes.forEach(
-                (key, value) ->
-                        operations.add(
-                                new PositionedOperation(
-                                        position,
-                                        value.isPresent()
-                                                ? new KvOperation.Put(
-                                                        Layout.FAMILY, key, value.get())
-                                                : new KvOperation.Delete(Layout.FAMILY, key))));
+        changes.forEach((key, value) ->
+                operations.add(
+                        new PositionedOperation(
+                                position,
+                                value.isPresent()
+                                        ? new KvOperation.Put(Layout.FAMILY, key, value.get())
+                                        : new KvOperation.Delete(Layout.FAMILY, key))));
         clear();
         return operations;
     }

@@ -90,11 +90,8 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
         Settings parsed = Settings.of(provider, settings);
         SettingProblem.refuse(provider.problems(parsed));
         return new RocksStore(
-                call(
-                        () ->
-                                provider.open(
-                                        new KvStoreContext(
-                                                folder, KvLimits.DEFAULT, false, parsed))),
+                call(() ->
+                        provider.open(new KvStoreContext(folder, KvLimits.DEFAULT, false, parsed))),
                 folder);
     }
 
@@ -153,24 +150,15 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
     @Override
     public Map<Bytes, Bytes> sessionRows() throws IOException {
         KeyRange range = Layout.range(Layout.SESSIONS, Bytes.EMPTY, Optional.empty());
-        return call(
-                () ->
-                        store.read(
-                                view -> {
-                                    Map<Bytes, Bytes> rows = new HashMap<>();
-                                    new CommittedRows.OfView(view)
-                                            .scan(range, false)
-                                            .forEachRemaining(
-                                                    row ->
-                                                            rows.put(
-                                                                    row.key()
-                                                                            .slice(
-                                                                                    1,
-                                                                                    row.key()
-                                                                                            .size()),
-                                                                    row.value()));
-                                    return rows;
-                                }));
+        return call(() ->
+                store.read(view -> {
+                    Map<Bytes, Bytes> rows = new HashMap<>();
+                    new CommittedRows.OfView(view)
+                            .scan(range, false)
+                            .forEachRemaining(row ->
+                                    rows.put(row.key().slice(1, row.key().size()), row.value()));
+                    return rows;
+                }));
     }
 
     @Override
@@ -234,16 +222,15 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
     }
 
     private void write(long position) throws IOException {
-        call(
-                () -> {
-                    List<KvOutcome> outcomes = store.apply(batch.take(position));
-                    if (!outcomes.stream().allMatch(KvOutcome.Done.class::isInstance)) {
-                        throw new IllegalStateException(
-                                "the store has rejected a row at position " + position);
-                    }
-                    store.skipTo(position);
-                    return outcomes;
-                });
+        call(() -> {
+            List<KvOutcome> outcomes = store.apply(batch.take(position));
+            if (!outcomes.stream().allMatch(KvOutcome.Done.class::isInstance)) {
+                throw new IllegalStateException(
+                        "the store has rejected a row at position " + position);
+            }
+            store.skipTo(position);
+            return outcomes;
+        });
     }
 
     @Override
@@ -329,13 +316,12 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
         public void writeTo(OutputStream target) throws IOException {
             DataOutputStream out = new DataOutputStream(target);
             call(() ->
-                            state.read(
-                                    view -> {
-                                        new CommittedRows.OfView(view)
-                                                .scan(Layout.DATA, false)
-                                                .forEachRemaining(row -> write(row, out));
-                                        return out;
-                                    }))
+                            state.read(view -> {
+                                new CommittedRows.OfView(view)
+                                        .scan(Layout.DATA, false)
+                                        .forEachRemaining(row -> write(row, out));
+                                return out;
+                            }))
                     .flush();
         }
 

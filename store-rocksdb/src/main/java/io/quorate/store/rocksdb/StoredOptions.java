@@ -83,13 +83,12 @@ record StoredOptions(Path folder, List<String> lines) {
 
     private static String unescape(String value) {
         return ESCAPE.matcher(value)
-                .replaceAll(
-                        found ->
-                                switch (found.group(1)) {
-                                    case "n" -> "\n";
-                                    case "r" -> "\r";
-                                    default -> Matcher.quoteReplacement(found.group(1));
-                                });
+                .replaceAll(found ->
+                        switch (found.group(1)) {
+                            case "n" -> "\n";
+                            case "r" -> "\r";
+                            default -> Matcher.quoteReplacement(found.group(1));
+                        });
     }
 
     private IOException refusal(String reason) {

@@ -93,10 +93,8 @@ final class Transaction implements AutoCloseable {
     /** What the store has thrown at a read. */
     synchronized Optional<Throwable> failureOfStore() {
         return Optional.ofNullable(failure)
-                .filter(
-                        each ->
-                                each instanceof UncheckedIOException
-                                        || each instanceof ConsensusException);
+                .filter(each ->
+                        each instanceof UncheckedIOException || each instanceof ConsensusException);
     }
 
     @Override
@@ -115,10 +113,8 @@ final class Transaction implements AutoCloseable {
         @Override
         public Optional<Bytes> get(Bytes key) {
             Bytes stored = prefix.concat(key);
-            return read(
-                    () ->
-                            Objects.requireNonNullElseGet(
-                                    changes.get(stored), () -> rows.get(stored)));
+            return read(() ->
+                    Objects.requireNonNullElseGet(changes.get(stored), () -> rows.get(stored)));
         }
 
         @Override

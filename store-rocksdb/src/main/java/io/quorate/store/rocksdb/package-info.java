@@ -4,7 +4,8 @@
  *
  * <p>A {@code Transaction} reads the committed rows through the uncommitted {@code Batch}, and a
  * {@code Scan} merges the two. {@code Layout} says where keys lie in the underlying store, and
- * {@code PlainDatabase} reads a RocksDB that the application has written itself, by its {@code StoredOptions}.
+ * {@code PlainDatabase} reads a RocksDB that the application has written itself, by its {@code
+ * StoredOptions}.
  */
 @NullMarked
 package io.quorate.store.rocksdb;

@@ -167,14 +167,9 @@ class FailureTest {
     void aCommandFailsBeforeItsChangesFillTheHeap() {
         Batch batch = new Batch(1 << 20);
 
-        assertThatThrownBy(
-                        () ->
-                                IntStream.range(0, 10_000)
-                                        .forEach(
-                                                i ->
-                                                        batch.set(
-                                                                Bytes.utf8("key" + i),
-                                                                Optional.of(KEY))))
+        assertThatThrownBy(() ->
+                        IntStream.range(0, 10_000)
+                                .forEach(i -> batch.set(Bytes.utf8("key" + i), Optional.of(KEY))))
                 .isInstanceOf(OutOfMemoryError.class);
         assertThat(batch.changes()).hasSizeBetween(1_000, 3_000);
     }

@@ -137,11 +137,10 @@ class RocksStoreTest {
 
     private static void assertQuerySees(
             RocksStore store, NavigableMap<Bytes, Bytes> model, Random random) throws Exception {
-        store.query(
-                view -> {
-                    assertRanges(view, model, random);
-                    return true;
-                });
+        store.query(view -> {
+            assertRanges(view, model, random);
+            return true;
+        });
     }
 
     /** Loads a snapshot into another store, and opens that one again. */
@@ -187,12 +186,11 @@ class RocksStoreTest {
             StringBuilder seen = new StringBuilder();
 
             data.withPrefix(Bytes.EMPTY)
-                    .forEach(
-                            entry -> {
-                                seen.append(entry.value().toUtf8());
-                                data.put(Bytes.utf8("b"), Bytes.utf8("B"));
-                                data.delete(Bytes.utf8("c"));
-                            });
+                    .forEach(entry -> {
+                        seen.append(entry.value().toUtf8());
+                        data.put(Bytes.utf8("b"), Bytes.utf8("B"));
+                        data.delete(Bytes.utf8("c"));
+                    });
 
             assertThat(seen).hasToString("aBd");
         }

@@ -76,10 +76,8 @@ final class GuardedConnection implements AutoCloseable {
 
     private static final Method SET_NAMED_SAVEPOINT =
             Stream.of(Connection.class.getMethods())
-                    .filter(
-                            each ->
-                                    each.getName().equals("setSavepoint")
-                                            && each.getParameterCount() == 1)
+                    .filter(each ->
+                            each.getName().equals("setSavepoint") && each.getParameterCount() == 1)
                     .findAny()
                     .orElseThrow();
 

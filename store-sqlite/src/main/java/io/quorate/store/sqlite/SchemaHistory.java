@@ -68,11 +68,10 @@ record SchemaHistory(List<Entry> entries, boolean isUnknown) {
 
     boolean contains(String version) {
         return versioned()
-                .anyMatch(
-                        entry -> {
-                            int order = Migration.compareVersions(version, entry.version);
-                            return order == 0 || (order < 0 && entry.type.contains(BASELINE));
-                        });
+                .anyMatch(entry -> {
+                    int order = Migration.compareVersions(version, entry.version);
+                    return order == 0 || (order < 0 && entry.type.contains(BASELINE));
+                });
     }
 
     boolean lacks(Migration file) {
@@ -85,12 +84,10 @@ record SchemaHistory(List<Entry> entries, boolean isUnknown) {
         return entries.stream()
                 .filter(entry -> entry.type.equals(SQL))
                 .filter(entry -> entry.version.isEmpty() == file.isRepeatable())
-                .filter(
-                        entry ->
-                                file.isRepeatable()
-                                        ? entry.description.equals(file.description())
-                                        : Migration.compareVersions(entry.version, file.version())
-                                                == 0)
+                .filter(entry ->
+                        file.isRepeatable()
+                                ? entry.description.equals(file.description())
+                                : Migration.compareVersions(entry.version, file.version()) == 0)
                 .reduce((earlier, later) -> later);
     }
 

@@ -153,11 +153,10 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     }
 
     private void start() throws SQLException {
-        readers.<Boolean, SQLException>read(
-                connection -> {
-                    migrations.requireFit(connection);
-                    return true;
-                });
+        readers.<Boolean, SQLException>read(connection -> {
+            migrations.requireFit(connection);
+            return true;
+        });
         findUpgrades();
         housekeeping.atStart(writer.pages());
     }
@@ -358,19 +357,18 @@ public final class SqliteStore implements TransactionalStore<Connection> {
      */
     private <V extends @Nullable Object> V read(
             Readers.Read<Query<Connection, V>, SQLException> query) throws Exception {
-        return readers.<V, Exception>read(
-                connection -> {
-                    RunningQueries.Query running = queries.begin(connection, rules.zone());
-                    V result;
-                    try (running) {
-                        result = query.run(connection).run(running.guarded().connection());
-                    } catch (Exception e) {
-                        requireNoDamage(running.guarded().failure().orElse(e));
-                        throw e;
-                    }
-                    requireNoDamage(running.guarded().failure().orElse(null));
-                    return result;
-                });
+        return readers.<V, Exception>read(connection -> {
+            RunningQueries.Query running = queries.begin(connection, rules.zone());
+            V result;
+            try (running) {
+                result = query.run(connection).run(running.guarded().connection());
+            } catch (Exception e) {
+                requireNoDamage(running.guarded().failure().orElse(e));
+                throw e;
+            }
+            requireNoDamage(running.guarded().failure().orElse(null));
+            return result;
+        });
     }
 
     private void requireNoDamage(@Nullable Throwable thrown) throws Damaged {
@@ -383,11 +381,10 @@ public final class SqliteStore implements TransactionalStore<Connection> {
 
     @Override
     public StateSnapshot snapshot() throws IOException {
-        return capture(
-                (connection, out) -> {
-                    sync();
-                    DatabaseCopy.write(file, connection, out);
-                });
+        return capture((connection, out) -> {
+            sync();
+            DatabaseCopy.write(file, connection, out);
+        });
     }
 
     private void sync() throws IOException {
@@ -402,9 +399,8 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     public StateSnapshot canonicalForm() throws IOException {
         Map<String, String> checksums = new HashMap<>();
         return new WithChecksums(
-                capture(
-                        (connection, out) ->
-                                checksums.putAll(CanonicalForm.write(connection, out))),
+                capture((connection, out) ->
+                        checksums.putAll(CanonicalForm.write(connection, out))),
                 checksums);
     }
 
@@ -439,11 +435,10 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     public void restore(long restored, InputStream in) throws IOException {
         intactWriter();
         try (DatabaseCopy copy = DatabaseCopy.read(file, restored, in)) {
-            readers.withoutConnections(
-                    () -> {
-                        replaceWith(copy.path());
-                        position = restored;
-                    });
+            readers.withoutConnections(() -> {
+                replaceWith(copy.path());
+                position = restored;
+            });
             findUpgrades();
         } catch (SQLException e) {
             throw file.failure("cannot be replaced by a snapshot", e);

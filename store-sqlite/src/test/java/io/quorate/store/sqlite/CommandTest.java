@@ -374,11 +374,8 @@ class CommandTest {
             for (int i = 0; i < 600; i++) {
                 String[] lines =
                         random.ints(1 + random.nextInt(3), 0, statements.size())
-                                .mapToObj(
-                                        pick ->
-                                                statements
-                                                        .get(pick)
-                                                        .replace("#", "" + random.nextInt(20)))
+                                .mapToObj(pick ->
+                                        statements.get(pick).replace("#", "" + random.nextInt(20)))
                                 .toArray(String[]::new);
                 db.commit();
                 if (i % 20 == 0) {

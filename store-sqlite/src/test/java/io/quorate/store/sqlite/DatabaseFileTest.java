@@ -108,11 +108,10 @@ class DatabaseFileTest {
             source.run("CREATE TABLE t (x)");
             ByteArrayInputStream snapshot = snapshotOf(source);
             FutureTask<Boolean> restore =
-                    new FutureTask<>(
-                            () -> {
-                                target.restore(1, snapshot);
-                                return true;
-                            });
+                    new FutureTask<>(() -> {
+                        target.restore(1, snapshot);
+                        return true;
+                    });
             try (Connection reader = connect(folder.resolve("b.db"))) {
                 Sql.number(reader, "SELECT count(*) FROM sqlite_master");
                 new Thread(restore).start();
@@ -172,15 +171,9 @@ class DatabaseFileTest {
         try (Script script = new Script(file)) {
             script.whenStoreIsDamaged(stops::add);
 
-            assertThatThrownBy(
-                            () ->
-                                    script.query(
-                                            db ->
-                                                    catchThrowable(
-                                                            () ->
-                                                                    Sql.number(
-                                                                            db,
-                                                                            "SELECT x FROM t"))))
+            assertThatThrownBy(() ->
+                            script.query(
+                                    db -> catchThrowable(() -> Sql.number(db, "SELECT x FROM t"))))
                     .isInstanceOf(ConsensusException.class)
                     .hasMessageContaining("a.db is damaged");
             assertThat(stops).singleElement().isInstanceOf(ConsensusError.StorageFailed.class);

@@ -246,11 +246,8 @@ class FailureTest {
         commit("INSERT INTO v VALUES (1, 2, 3)");
         List<String> spoilers = new ArrayList<>();
         for (String table :
-                store.query(
-                        db ->
-                                Sql.texts(
-                                        db,
-                                        "SELECT name FROM sqlite_master WHERE name GLOB 'v_*'"))) {
+                store.query(db ->
+                        Sql.texts(db, "SELECT name FROM sqlite_master WHERE name GLOB 'v_*'"))) {
             spoilers.add("DROP TABLE " + table);
             spoilers.add("DELETE FROM " + table);
         }
@@ -262,11 +259,10 @@ class FailureTest {
                             "INSERT INTO v VALUES (4, 5, 6); " + spoiler)) {
                 Connection db = begin();
                 Throwable thrown =
-                        catchThrowable(
-                                () -> {
-                                    Sql.run(db, sql);
-                                    store.endCommand();
-                                });
+                        catchThrowable(() -> {
+                            Sql.run(db, sql);
+                            store.endCommand();
+                        });
                 if (thrown == null) {
                     // A savepoint makes the table write what it has kept in memory, as a commit
                     // does.
@@ -334,10 +330,8 @@ class FailureTest {
     @Test
     void aDamagedPageStopsTheStore() throws Exception {
         long page =
-                store.query(
-                        db ->
-                                Sql.number(
-                                        db, "SELECT rootpage FROM sqlite_master WHERE name = 't'"));
+                store.query(db ->
+                        Sql.number(db, "SELECT rootpage FROM sqlite_master WHERE name = 't'"));
         store.close();
         try (RandomAccessFile pages =
                 new RandomAccessFile(folder.resolve("test.db").toFile(), "rw")) {

@@ -65,11 +65,10 @@ class LibrariesTest {
 
     private void assertKeepsAAndC(Script.Code command, Script.Code query) {
         assertThat(
-                        script.call(
-                                db -> {
-                                    command.run(db);
-                                    throw new SQLException("after its commits");
-                                }))
+                        script.call(db -> {
+                            command.run(db);
+                            throw new SQLException("after its commits");
+                        }))
                 .startsWith("rejected")
                 .contains("after its commits");
         assertThat(script.ask(NAMES)).isEqualTo("null");
@@ -84,19 +83,14 @@ class LibrariesTest {
         assertKeepsAAndC(
                 db -> {
                     Jdbi jdbi = Jdbi.create(db);
-                    jdbi.useHandle(
-                            handle ->
-                                    handle.createScript("INSERT INTO users (name) VALUES ('a');")
-                                            .execute());
-                    assertThatThrownBy(
-                                    () ->
-                                            jdbi.useTransaction(
-                                                    handle -> {
-                                                        handle.execute(
-                                                                "INSERT INTO users (name) VALUES ('b')");
-                                                        handle.execute(
-                                                                "INSERT INTO users (name) VALUES ('a')");
-                                                    }))
+                    jdbi.useHandle(handle ->
+                            handle.createScript("INSERT INTO users (name) VALUES ('a');")
+                                    .execute());
+                    assertThatThrownBy(() ->
+                                    jdbi.useTransaction(handle -> {
+                                        handle.execute("INSERT INTO users (name) VALUES ('b')");
+                                        handle.execute("INSERT INTO users (name) VALUES ('a')");
+                                    }))
                             .hasMessageContaining("UNIQUE");
                     return jdbi.inTransaction(
                             handle -> handle.execute("INSERT INTO users (name) VALUES (?)", "c"));
@@ -116,20 +110,14 @@ class LibrariesTest {
                     assertThatThrownBy(
                                     () -> sql.transaction(inner -> insert(inner.dsl(), "b", "a")))
                             .hasMessageContaining("UNIQUE");
-                    sql.transaction(
-                            outer -> {
-                                insert(outer.dsl(), "c");
-                                assertThatThrownBy(
-                                                () ->
-                                                        outer.dsl()
-                                                                .transaction(
-                                                                        inner ->
-                                                                                insert(
-                                                                                        inner.dsl(),
-                                                                                        "d",
-                                                                                        "a")))
-                                        .hasMessageContaining("UNIQUE");
-                            });
+                    sql.transaction(outer -> {
+                        insert(outer.dsl(), "c");
+                        assertThatThrownBy(() ->
+                                        outer.dsl()
+                                                .transaction(
+                                                        inner -> insert(inner.dsl(), "d", "a")))
+                                .hasMessageContaining("UNIQUE");
+                    });
                     return true;
                 },
                 db ->
@@ -152,11 +140,10 @@ class LibrariesTest {
                     TransactionTemplate transactions =
                             new TransactionTemplate(new DataSourceTransactionManager(source));
                     sql.batchUpdate("INSERT INTO users (name) VALUES ('a')");
-                    transactions.executeWithoutResult(
-                            status -> {
-                                sql.update("INSERT INTO users (name) VALUES ('b')");
-                                status.setRollbackOnly();
-                            });
+                    transactions.executeWithoutResult(status -> {
+                        sql.update("INSERT INTO users (name) VALUES ('b')");
+                        status.setRollbackOnly();
+                    });
                     return transactions.execute(
                             status -> sql.update("INSERT INTO users (name) VALUES (?)", "c"));
                 },

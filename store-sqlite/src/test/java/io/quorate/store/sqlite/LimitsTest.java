@@ -55,14 +55,12 @@ class LimitsTest {
     @Test
     void aStatementsTimeoutReplacesTheLimit() throws IOException {
         try (Script script = open(Duration.ofMillis(900))) {
-            assertThatThrownBy(
-                            () ->
-                                    script.query(
-                                            db -> {
-                                                Statement statement = db.createStatement();
-                                                statement.setQueryTimeout(2);
-                                                return statement.executeQuery(ENDLESS);
-                                            }))
+            assertThatThrownBy(() ->
+                            script.query(db -> {
+                                Statement statement = db.createStatement();
+                                statement.setQueryTimeout(2);
+                                return statement.executeQuery(ENDLESS);
+                            }))
                     .hasMessageContaining("has exceeded its timeout");
         }
     }
@@ -83,25 +81,21 @@ class LimitsTest {
                                 });
         try (Script script = Script.upgraded(SqliteStore.open(file(), setup))) {
             long after =
-                    script.query(
-                            db -> {
-                                Statement statement = db.createStatement();
-                                FutureTask<Void> cancel =
-                                        new FutureTask<>(
-                                                () -> {
-                                                    running.join();
-                                                    statement.cancel();
-                                                    return null;
-                                                });
-                                new Thread(cancel).start();
-                                assertThatThrownBy(
-                                                () ->
-                                                        statement.executeQuery(
-                                                                ENDLESS + " WHERE tell() IS NULL"))
-                                        .hasMessageContaining("INTERRUPT");
-                                cancel.get();
-                                return Sql.number(db, "SELECT 5");
-                            });
+                    script.query(db -> {
+                        Statement statement = db.createStatement();
+                        FutureTask<Void> cancel =
+                                new FutureTask<>(() -> {
+                                    running.join();
+                                    statement.cancel();
+                                    return null;
+                                });
+                        new Thread(cancel).start();
+                        assertThatThrownBy(() ->
+                                        statement.executeQuery(ENDLESS + " WHERE tell() IS NULL"))
+                                .hasMessageContaining("INTERRUPT");
+                        cancel.get();
+                        return Sql.number(db, "SELECT 5");
+                    });
             assertThat(after).isEqualTo(5);
         }
     }
@@ -113,15 +107,13 @@ class LimitsTest {
         CountDownLatch written = new CountDownLatch(1);
         try (Script script = open(Duration.ofHours(1))) {
             FutureTask<Long> query =
-                    new FutureTask<>(
-                            () ->
-                                    script.query(
-                                            db -> {
-                                                Sql.number(db, "SELECT count(*) FROM tags");
-                                                reads.countDown();
-                                                written.await();
-                                                return Sql.number(db, "SELECT count(*) FROM tags");
-                                            }));
+                    new FutureTask<>(() ->
+                            script.query(db -> {
+                                Sql.number(db, "SELECT count(*) FROM tags");
+                                reads.countDown();
+                                written.await();
+                                return Sql.number(db, "SELECT count(*) FROM tags");
+                            }));
             new Thread(query).start();
             reads.await();
             long largest = 0;

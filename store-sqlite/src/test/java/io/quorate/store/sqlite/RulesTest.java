@@ -98,11 +98,9 @@ class RulesTest {
     void aDeletionCascadesAndThenTheTableCanGo() throws Exception {
         try (Script script = upgraded(SHOP)) {
             assertThat(
-                            script.call(
-                                    db ->
-                                            db.createStatement()
-                                                    .executeUpdate(
-                                                            "DELETE FROM \"Shop's\"; " + DROP)))
+                            script.call(db ->
+                                    db.createStatement()
+                                            .executeUpdate("DELETE FROM \"Shop's\"; " + DROP)))
                     .isEqualTo("2");
         }
     }
@@ -112,17 +110,16 @@ class RulesTest {
     void aSearchIndexThatIsTakenBackDoesNotFailTheCommit(boolean isRejected) throws Exception {
         try (Script script = upgraded("CREATE TABLE t (x)")) {
             script.run("INSERT INTO t VALUES (1)");
-            script.call(
-                    db -> {
-                        Sql.run(
-                                db,
-                                "CREATE VIRTUAL TABLE f USING fts5 (x); INSERT INTO f (f) VALUES ('rebuild')");
-                        if (isRejected) {
-                            throw new SQLException("no");
-                        }
-                        db.rollback();
-                        return "taken back";
-                    });
+            script.call(db -> {
+                Sql.run(
+                        db,
+                        "CREATE VIRTUAL TABLE f USING fts5 (x); INSERT INTO f (f) VALUES ('rebuild')");
+                if (isRejected) {
+                    throw new SQLException("no");
+                }
+                db.rollback();
+                return "taken back";
+            });
 
             assertThat(script.ask("SELECT count(*) FROM t")).isEqualTo("1");
         }

@@ -56,11 +56,9 @@ public final class ApiParsers {
         return Parser.of(
                 () ->
                         IntStream.range(0, SETTINGS.size())
-                                .mapToObj(
-                                        i ->
-                                                Parts.prefixed(
-                                                        i,
-                                                        Bytes.utf8(SETTINGS.get(i).defaultValue())))
+                                .mapToObj(i ->
+                                        Parts.prefixed(
+                                                i, Bytes.utf8(SETTINGS.get(i).defaultValue())))
                                 .toList(),
                 input -> {
                     Setting setting = SETTINGS.get(Parts.kind(input) % SETTINGS.size());
@@ -68,17 +66,16 @@ public final class ApiParsers {
                     Parser.required(
                             Optional.of(given).filter(text -> setting.problem(text).isEmpty()));
                     String value = setting.canonical(given);
-                    return Parser.unrefused(
-                            () ->
-                                    switch (setting.type()) {
-                                        case NUMBER, DURATION, SIZE ->
-                                                setting.scalar(value)
-                                                        .filter(number -> number >= setting.min())
-                                                        .orElseThrow();
-                                        case FRACTION -> Double.parseDouble(value);
-                                        case PATH -> Path.of(value);
-                                        default -> value;
-                                    });
+                    return Parser.unrefused(() ->
+                            switch (setting.type()) {
+                                case NUMBER, DURATION, SIZE ->
+                                        setting.scalar(value)
+                                                .filter(number -> number >= setting.min())
+                                                .orElseThrow();
+                                case FRACTION -> Double.parseDouble(value);
+                                case PATH -> Path.of(value);
+                                default -> value;
+                            });
                 });
     }
 
@@ -107,12 +104,11 @@ public final class ApiParsers {
                 input -> {
                     QuorumRule rule = Parser.required(QuorumRule.find(input.toUtf8(), VOTERS));
                     Set<NodeId> up = Set.copyOf(VOTERS);
-                    return Parser.unrefused(
-                            () ->
-                                    List.of(
-                                            rule.canElect(up),
-                                            rule.canDecide(up),
-                                            rule.bearableLosses(up)));
+                    return Parser.unrefused(() ->
+                            List.of(
+                                    rule.canElect(up),
+                                    rule.canDecide(up),
+                                    rule.bearableLosses(up)));
                 });
     }
 
@@ -157,18 +153,16 @@ public final class ApiParsers {
                                         Der.sequence(),
                                         new Der(Der.BITS, new byte[1]))));
         List<Bytes> seeds = new ArrayList<>();
-        labelled.forEach(
-                (label, der) -> {
-                    seeds.add(Bytes.wrap(der.encoded()));
-                    seeds.add(
-                            Bytes.utf8(
-                                    "-----BEGIN %s-----\n%s\n-----END %s-----\n"
-                                            .formatted(
-                                                    label,
-                                                    Base64.getEncoder()
-                                                            .encodeToString(der.encoded()),
-                                                    label)));
-                });
+        labelled.forEach((label, der) -> {
+            seeds.add(Bytes.wrap(der.encoded()));
+            seeds.add(
+                    Bytes.utf8(
+                            "-----BEGIN %s-----\n%s\n-----END %s-----\n"
+                                    .formatted(
+                                            label,
+                                            Base64.getEncoder().encodeToString(der.encoded()),
+                                            label)));
+        });
         return seeds;
     }
 }

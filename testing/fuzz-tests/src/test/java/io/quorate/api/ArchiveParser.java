@@ -27,13 +27,9 @@ public final class ArchiveParser {
     }
 
     private static Bytes archiveOf(String name) {
-        return Fields.write(
-                out ->
-                        new FileArchive()
-                                .export(
-                                        1,
-                                        Map.of(name, Scratch.file("original", Samples.VALUE)),
-                                        out));
+        return Fields.write(out ->
+                new FileArchive()
+                        .export(1, Map.of(name, Scratch.file("original", Samples.VALUE)), out));
     }
 
     private static Path unpack(Bytes input) throws IOException {

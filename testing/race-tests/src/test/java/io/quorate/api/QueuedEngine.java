@@ -31,25 +31,23 @@ public final class QueuedEngine implements ConsensusEngine {
     @Override
     public CompletionStage<ProposalResult> propose(Bytes command) {
         CompletableFuture<ProposalResult> outcome = new CompletableFuture<>();
-        requests.execute(
-                () -> {
-                    position++;
-                    Bytes result = state.apply(List.of(new Decision(position, 1, command))).get(0);
-                    outcome.complete(new ProposalResult.Decided(position, 1, result));
-                });
+        requests.execute(() -> {
+            position++;
+            Bytes result = state.apply(List.of(new Decision(position, 1, command))).get(0);
+            outcome.complete(new ProposalResult.Decided(position, 1, result));
+        });
         return outcome;
     }
 
     @Override
     public CompletionStage<ReadResult> read(ReadMode mode) {
         CompletableFuture<ReadResult> outcome = new CompletableFuture<>();
-        requests.execute(
-                () ->
-                        outcome.complete(
-                                refusals.getAndDecrement() > 0
-                                        ? new ReadResult.Refused(
-                                                new ConsensusError.NotLeader(Optional.empty()))
-                                        : new ReadResult.Ready(position, () -> true)));
+        requests.execute(() ->
+                outcome.complete(
+                        refusals.getAndDecrement() > 0
+                                ? new ReadResult.Refused(
+                                        new ConsensusError.NotLeader(Optional.empty()))
+                                : new ReadResult.Ready(position, () -> true)));
         return outcome;
     }
 

@@ -33,12 +33,9 @@ class MemoryKvStoreRaceTest {
                             () -> {
                                 try {
                                     boolean isWhole =
-                                            store.read(
-                                                    view ->
-                                                            view.get("default", A)
-                                                                    .equals(
-                                                                            view.get(
-                                                                                    "default", B)));
+                                            store.read(view ->
+                                                    view.get("default", A)
+                                                            .equals(view.get("default", B)));
                                     check(isWhole, "a write is atomic");
                                     long position = store.appliedPosition();
                                     check(

@@ -48,61 +48,50 @@ class CheckThenActTest {
     }
 
     enum Kind {
-        ATOMIC(
-                () -> {
-                    AtomicInteger count = new AtomicInteger();
-                    return new Counter(() -> count.get(), () -> count.incrementAndGet());
-                }),
-        ATOMIC_AS_NUMBER(
-                () -> {
-                    AtomicInteger count = new AtomicInteger();
-                    return new Counter(() -> count.longValue(), () -> count.addAndGet(1));
-                }),
-        ATOMIC_UPDATE(
-                () -> {
-                    AtomicReference<Long> count = new AtomicReference<>(0L);
-                    return new Counter(() -> count.get(), () -> count.updateAndGet(old -> old + 1));
-                }),
-        ATOMIC_ARRAY(
-                () -> {
-                    AtomicLongArray counts = new AtomicLongArray(1);
-                    return new Counter(() -> counts.get(0), () -> counts.incrementAndGet(0));
-                }),
-        STATIC_ATOMIC(
-                () -> {
-                    TOTAL.set(0);
-                    return new Counter(() -> TOTAL.get(), () -> TOTAL.incrementAndGet());
-                }),
-        ADDER(
-                () -> {
-                    LongAdder count = new LongAdder();
-                    return new Counter(() -> count.sum(), () -> count.increment());
-                }),
-        STATIC_SEMAPHORE(
-                () -> {
-                    PERMITS.drainPermits();
-                    return new Counter(() -> PERMITS.availablePermits(), () -> PERMITS.release());
-                }),
-        LATCH(
-                () -> {
-                    CountDownLatch left = new CountDownLatch(2);
-                    return new Counter(() -> 2 - left.getCount(), () -> left.countDown());
-                }),
-        LOCK(
-                () -> {
-                    Lock lock = new ReentrantLock();
-                    return guardedBy(lock, lock);
-                }),
-        READ_WRITE_LOCK(
-                () -> {
-                    ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
-                    return guardedBy(lock.readLock(), lock.writeLock());
-                }),
-        STAMPED_LOCK(
-                () -> {
-                    StampedLock lock = new StampedLock();
-                    return guardedBy(lock.asReadLock(), lock.asWriteLock());
-                }),
+        ATOMIC(() -> {
+            AtomicInteger count = new AtomicInteger();
+            return new Counter(() -> count.get(), () -> count.incrementAndGet());
+        }),
+        ATOMIC_AS_NUMBER(() -> {
+            AtomicInteger count = new AtomicInteger();
+            return new Counter(() -> count.longValue(), () -> count.addAndGet(1));
+        }),
+        ATOMIC_UPDATE(() -> {
+            AtomicReference<Long> count = new AtomicReference<>(0L);
+            return new Counter(() -> count.get(), () -> count.updateAndGet(old -> old + 1));
+        }),
+        ATOMIC_ARRAY(() -> {
+            AtomicLongArray counts = new AtomicLongArray(1);
+            return new Counter(() -> counts.get(0), () -> counts.incrementAndGet(0));
+        }),
+        STATIC_ATOMIC(() -> {
+            TOTAL.set(0);
+            return new Counter(() -> TOTAL.get(), () -> TOTAL.incrementAndGet());
+        }),
+        ADDER(() -> {
+            LongAdder count = new LongAdder();
+            return new Counter(() -> count.sum(), () -> count.increment());
+        }),
+        STATIC_SEMAPHORE(() -> {
+            PERMITS.drainPermits();
+            return new Counter(() -> PERMITS.availablePermits(), () -> PERMITS.release());
+        }),
+        LATCH(() -> {
+            CountDownLatch left = new CountDownLatch(2);
+            return new Counter(() -> 2 - left.getCount(), () -> left.countDown());
+        }),
+        LOCK(() -> {
+            Lock lock = new ReentrantLock();
+            return guardedBy(lock, lock);
+        }),
+        READ_WRITE_LOCK(() -> {
+            ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+            return guardedBy(lock.readLock(), lock.writeLock());
+        }),
+        STAMPED_LOCK(() -> {
+            StampedLock lock = new StampedLock();
+            return guardedBy(lock.asReadLock(), lock.asWriteLock());
+        }),
         SYNCHRONIZED_LIST(() -> sizeOf(Collections.synchronizedList(new ArrayList<>()))),
         COPY_ON_WRITE_LIST(() -> sizeOf(new CopyOnWriteArrayList<>())),
         QUEUE(() -> sizeOf(new ConcurrentLinkedQueue<>())),

@@ -54,10 +54,9 @@ class PaxosLinksTest {
     static Stream<Arguments> operations() {
         return Stream.of(GroupOperation.values())
                 .filter(operation -> operation != GroupOperation.CHANGE_ENGINE)
-                .flatMap(
-                        operation ->
-                                Stream.of(LastingCondition.values())
-                                        .map(condition -> arguments(operation, condition)));
+                .flatMap(operation ->
+                        Stream.of(LastingCondition.values())
+                                .map(condition -> arguments(operation, condition)));
     }
 
     /** Each pair has other links. */

@@ -64,7 +64,11 @@ final class DiskReplicas<S extends TransactionalStateMachine<String, Long, ?>> {
         for (int i = 0; i < replicas.size(); i++) {
             replicas.get(i).typed(states.get(i)).submit(newEmail()).toCompletableFuture().join();
         }
-        int leading = members.stream().map(Member::id).toList().indexOf(replicas.get(0).awaitLeader(PATIENCE));
+        int leading =
+                members.stream()
+                        .map(Member::id)
+                        .toList()
+                        .indexOf(replicas.get(0).awaitLeader(PATIENCE));
         this.leader = replicas.get(leading);
         this.state = states.get(leading);
         this.typed = leader.typed(state);

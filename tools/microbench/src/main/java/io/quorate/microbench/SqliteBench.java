@@ -44,7 +44,6 @@ public class SqliteBench {
     private static final String INSERT =
             "INSERT INTO users (email, profile) VALUES (?, zeroblob(200))";
     private static final int ROWS_PER_MEGABYTE = 3_700;
-    
 
     /** The engine of three replicas, or "none" for one database. */
     @Param({"none", "raft", "paxos"})
@@ -105,7 +104,12 @@ public class SqliteBench {
     }
 
     private Writer replicated(Path file, Path folder) throws IOException, InterruptedException {
-        return new DiskReplicas<>(engine, folder, id -> new Users(Files.copy(file, folder.resolve(id + ".db"))), opened)::submit;
+        return new DiskReplicas<>(
+                        engine,
+                        folder,
+                        id -> new Users(Files.copy(file, folder.resolve(id + ".db"))),
+                        opened)
+                ::submit;
     }
 
     private static final class Users extends TransactionalStateMachine<String, Long, Connection> {
@@ -123,7 +127,7 @@ public class SqliteBench {
     @Benchmark
     public void insert() throws SQLException {
         Objects.requireNonNull(writer).insert(DiskReplicas.newEmail());
- }
+    }
 
     @TearDown
     public void close() {

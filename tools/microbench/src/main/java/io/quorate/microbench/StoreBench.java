@@ -74,7 +74,8 @@ public class StoreBench {
 
         @Override
         protected Long execute(Connection db, String email) throws SQLException {
-            PreparedStatement insert = db.prepareStatement("INSERT INTO users VALUES (?, zeroblob(?))");
+            PreparedStatement insert =
+                    db.prepareStatement("INSERT INTO users VALUES (?, zeroblob(?))");
             insert.setString(1, email);
             insert.setInt(2, VALUE_BYTES);
             return insert.executeLargeUpdate();
@@ -82,17 +83,18 @@ public class StoreBench {
 
         @Override
         long bytesAfter(String email) {
-            return query(
-                    db -> {
-                        PreparedStatement select = db.prepareStatement("SELECT profile FROM users WHERE email > ? ORDER BY email LIMIT ?");
-                        select.setString(1, email);
-                        select.setInt(2, ENTRIES_READ);
-                        long bytes = 0;
-                        for (ResultSet rows = select.executeQuery(); rows.next(); ) {
-                            bytes += rows.getBytes(1).length;
-                        }
-                        return bytes;
-                    });
+            return query(db -> {
+                PreparedStatement select =
+                        db.prepareStatement(
+                                "SELECT profile FROM users WHERE email > ? ORDER BY email LIMIT ?");
+                select.setString(1, email);
+                select.setInt(2, ENTRIES_READ);
+                long bytes = 0;
+                for (ResultSet rows = select.executeQuery(); rows.next(); ) {
+                    bytes += rows.getBytes(1).length;
+                }
+                return bytes;
+            });
         }
     }
 
@@ -110,7 +112,11 @@ public class StoreBench {
 
         @Override
         long bytesAfter(String email) {
-            return query(data -> data.range(Bytes.utf8(email), Optional.empty()).limit(ENTRIES_READ).mapToLong(entry -> entry.value().size()).sum());
+            return query(data ->
+                    data.range(Bytes.utf8(email), Optional.empty())
+                            .limit(ENTRIES_READ)
+                            .mapToLong(entry -> entry.value().size())
+                            .sum());
         }
     }
 
@@ -118,13 +124,18 @@ public class StoreBench {
     public void open() throws IOException, InterruptedException {
         Path folder = TemporaryFolder.create();
         opened.push(() -> TemporaryFolder.remove(folder));
-        Files.writeString(folder.resolve("V1__users.sql"), "CREATE TABLE users (email TEXT UNIQUE, profile BLOB)");
+        Files.writeString(
+                folder.resolve("V1__users.sql"),
+                "CREATE TABLE users (email TEXT UNIQUE, profile BLOB)");
         Migrations schema = Migrations.in(folder);
         replicas =
                 new DiskReplicas<>(
                         "raft",
                         folder,
-                        id -> store.equals("sqlite") ? new InSqlite(folder.resolve(id + ".db"), schema) : new InRocks(folder.resolve("store-" + id)),
+                        id ->
+                                store.equals("sqlite")
+                                        ? new InSqlite(folder.resolve(id + ".db"), schema)
+                                        : new InRocks(folder.resolve("store-" + id)),
                         opened);
     }
 
@@ -143,7 +154,8 @@ public class StoreBench {
     @Group("together")
     @GroupThreads(4)
     public long query() {
-        return Objects.requireNonNull(replicas).read(users -> users.bytesAfter(DiskReplicas.newEmail()));
+        return Objects.requireNonNull(replicas)
+                .read(users -> users.bytesAfter(DiskReplicas.newEmail()));
     }
 
     @TearDown

@@ -74,9 +74,8 @@ public class TransportBench {
         far = theirs;
         theirs.listen(
                 0,
-                EnvelopeListener.prompt(
-                        (channel, envelope) ->
-                                theirs.send(channel, envelope(FAR, NEAR, envelope.payload()))));
+                EnvelopeListener.prompt((channel, envelope) ->
+                        theirs.send(channel, envelope(FAR, NEAR, envelope.payload()))));
         theirs.start();
         ours.updatePeers(List.of(Member.voter(FAR, theirs.address())));
         awaitLink();

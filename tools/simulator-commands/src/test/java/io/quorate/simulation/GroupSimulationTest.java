@@ -74,11 +74,8 @@ class GroupSimulationTest {
                     return run.counts().keySet();
                 },
                 Stream.of(ReplacementStatus.Step.values())
-                        .flatMap(
-                                step ->
-                                        Stream.of(
-                                                "crash while " + step,
-                                                "change of leader while " + step))
+                        .flatMap(step ->
+                                Stream.of("crash while " + step, "change of leader while " + step))
                         .toArray(String[]::new));
     }
 

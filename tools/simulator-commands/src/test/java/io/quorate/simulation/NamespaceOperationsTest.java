@@ -36,10 +36,9 @@ class NamespaceOperationsTest {
 
     static Stream<Arguments> moves() {
         return Stream.of(NamespaceOperation.MOVE, NamespaceOperation.DRAIN)
-                .flatMap(
-                        operation ->
-                                Stream.of(LastingCondition.values())
-                                        .map(condition -> arguments(operation, condition)));
+                .flatMap(operation ->
+                        Stream.of(LastingCondition.values())
+                                .map(condition -> arguments(operation, condition)));
     }
 
     /** Each pair has other links, and runs on both engines. */

@@ -104,41 +104,36 @@ public final class OverloadWorlds implements SimServer {
         return none(
                         "fails otherwise than by a refusal",
                         call -> call.failure != null && !call.isRefused())
-                .or(
-                        () ->
-                                none(
-                                        "is refused, but applied",
-                                        call -> call.isRefused() && applied.contains(call.number)))
-                .or(
-                        () ->
-                                none(
-                                        "is refused without an overload",
-                                        call ->
-                                                call.isRefused()
-                                                        && (call.sent < OVERLOAD
-                                                                || call.sent > recovered
-                                                                || call.node > overloadedNodes)))
-                .or(
-                        () ->
-                                none(
-                                        "is refused late",
-                                        call ->
-                                                call.isRefused()
-                                                        && call.sent > settled
-                                                        && call.ended - call.sent > 100))
-                .or(
-                        () ->
-                                none(
-                                        "is slow after the overload",
-                                        call ->
-                                                call.sent > recovered
-                                                        && call.ended - call.sent
-                                                                > usualMillis
-                                                                        + costMillis
-                                                                                * othersBetween(
-                                                                                        call.sent
-                                                                                                - 2_000,
-                                                                                        call.ended)))
+                .or(() ->
+                        none(
+                                "is refused, but applied",
+                                call -> call.isRefused() && applied.contains(call.number)))
+                .or(() ->
+                        none(
+                                "is refused without an overload",
+                                call ->
+                                        call.isRefused()
+                                                && (call.sent < OVERLOAD
+                                                        || call.sent > recovered
+                                                        || call.node > overloadedNodes)))
+                .or(() ->
+                        none(
+                                "is refused late",
+                                call ->
+                                        call.isRefused()
+                                                && call.sent > settled
+                                                && call.ended - call.sent > 100))
+                .or(() ->
+                        none(
+                                "is slow after the overload",
+                                call ->
+                                        call.sent > recovered
+                                                && call.ended - call.sent
+                                                        > usualMillis
+                                                                + costMillis
+                                                                        * othersBetween(
+                                                                                call.sent - 2_000,
+                                                                                call.ended)))
                 .or(() -> judgeShares(settled));
     }
 
@@ -153,11 +148,8 @@ public final class OverloadWorlds implements SimServer {
     private Optional<String> judgeShares(long from) {
         List<Call> served =
                 calls.stream()
-                        .filter(
-                                call ->
-                                        call.failure == null
-                                                && call.ended >= from
-                                                && call.ended < LIGHT)
+                        .filter(call ->
+                                call.failure == null && call.ended >= from && call.ended < LIGHT)
                         .toList();
 
         long capacity = (LIGHT - from) / costMillis - othersBetween(from, LIGHT);
@@ -285,14 +277,12 @@ public final class OverloadWorlds implements SimServer {
             long number = ++submitted;
             long sent = host.worldMillis();
             sessions.submit(null, Codec.LONG.encode(number))
-                    .whenComplete(
-                            (result, failure) -> {
-                                calls.add(
-                                        new Call(number, node, sent, host.worldMillis(), failure));
-                                if (failure == null && host.worldMillis() < repeatUntil) {
-                                    submit(repeatUntil);
-                                }
-                            });
+                    .whenComplete((result, failure) -> {
+                        calls.add(new Call(number, node, sent, host.worldMillis(), failure));
+                        if (failure == null && host.worldMillis() < repeatUntil) {
+                            submit(repeatUntil);
+                        }
+                    });
         }
     }
 }

@@ -76,11 +76,10 @@ class ProgramWorldsTest {
     void aProgramWithAMutableFieldIsFound(String where) {
         Simulation<?> simulation =
                 worlds("raft", 1)
-                        .running(
-                                () ->
-                                        new ProgramWorkload(
-                                                Programs.of(new Counting()),
-                                                random -> ProgramCall.of("counting", where)));
+                        .running(() ->
+                                new ProgramWorkload(
+                                        Programs.of(new Counting()),
+                                        random -> ProgramCall.of("counting", where)));
 
         assertThatThrownBy(() -> simulation.check(1, 10))
                 .hasMessageContaining("not deterministic")

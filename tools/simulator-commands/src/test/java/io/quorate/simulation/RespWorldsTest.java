@@ -235,11 +235,10 @@ class RespWorldsTest {
             List<RespWorlds.Report> known, Predicate<RespWorlds.Report> shows) {
         Optional<RespWorlds.Report> first =
                 LongStream.rangeClosed(1, SEARCHED_WORLDS)
-                        .mapToObj(
-                                seed ->
-                                        seed <= known.size()
-                                                ? known.get((int) seed - 1)
-                                                : RespWorlds.run(seed))
+                        .mapToObj(seed ->
+                                seed <= known.size()
+                                        ? known.get((int) seed - 1)
+                                        : RespWorlds.run(seed))
                         .filter(report -> shows.test(report) || report.failure().isPresent())
                         .findFirst();
         assertThat(first).hasValueSatisfying(report -> assertThat(report.failure()).isEmpty());

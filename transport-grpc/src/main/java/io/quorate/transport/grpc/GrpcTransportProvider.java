@@ -106,14 +106,9 @@ public final class GrpcTransportProvider implements TransportProvider {
         CertificateIdentity identity = new CertificateIdentity(self.cluster(), self.node());
         Tls tls =
                 settings.tls()
-                        .map(
-                                files ->
-                                        GrpcLibraries.onHostThread(
-                                                () ->
-                                                        new Tls(
-                                                                files,
-                                                                identity,
-                                                                settings.tlsHostName())))
+                        .map(files ->
+                                GrpcLibraries.onHostThread(
+                                        () -> new Tls(files, identity, settings.tlsHostName())))
                         .orElse(null);
         return new NetTransport(
                 context,

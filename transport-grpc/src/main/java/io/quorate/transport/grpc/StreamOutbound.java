@@ -86,36 +86,33 @@ final class StreamOutbound implements Outbound {
 
     @Override
     public void reconnect() {
-        execute(
-                () -> {
-                    closeConnection("the address changed");
-                    state.onClosed("the address changed");
-                    connect();
-                });
+        execute(() -> {
+            closeConnection("the address changed");
+            state.onClosed("the address changed");
+            connect();
+        });
     }
 
     @Override
     public void nudge() {
-        execute(
-                () -> {
-                    skipsBackoff = true;
-                    if (nextAttempt != null) {
-                        connect();
-                    }
-                });
+        execute(() -> {
+            skipsBackoff = true;
+            if (nextAttempt != null) {
+                connect();
+            }
+        });
     }
 
     @Override
     public void close() {
         boolean accepted =
-                execute(
-                        () -> {
-                            isClosed = true;
-                            last = connection;
-                            closeConnection("closed");
-                            state.onClosed("closed");
-                            closed.countDown();
-                        });
+                execute(() -> {
+                    isClosed = true;
+                    last = connection;
+                    closeConnection("closed");
+                    state.onClosed("closed");
+                    closed.countDown();
+                });
         if (!accepted) {
             closed.countDown();
         }

@@ -115,14 +115,13 @@ final class Tls {
     /** Has a thread that may block check the files, unless an earlier check still runs. */
     void reloadOn(Executor workers) {
         if (isReloading.compareAndSet(false, true)) {
-            workers.execute(
-                    () -> {
-                        try {
-                            reload.reloadIfChanged();
-                        } finally {
-                            isReloading.set(false);
-                        }
-                    });
+            workers.execute(() -> {
+                try {
+                    reload.reloadIfChanged();
+                } finally {
+                    isReloading.set(false);
+                }
+            });
         }
     }
 

@@ -191,14 +191,13 @@ final class InMemoryTransport implements Transport {
             }
         }
         links.keySet().retainAll(wanted.keySet());
-        wanted.forEach(
-                (id, address) ->
-                        links.compute(
-                                id,
-                                (key, link) ->
-                                        link != null && link.address().equals(address)
-                                                ? link
-                                                : new Link(id, address, limits)));
+        wanted.forEach((id, address) ->
+                links.compute(
+                        id,
+                        (key, link) ->
+                                link != null && link.address().equals(address)
+                                        ? link
+                                        : new Link(id, address, limits)));
     }
 
     @Override

@@ -246,29 +246,24 @@ final class Dialer {
         }
         AddressRace<T> race = dial.another.get();
         CompletableFuture<T> won =
-                race.start(
-                        named ->
-                                new Order(
-                                        named.contains(current) ? List.of(current) : named,
-                                        Stream.of(
-                                                        List.of(current),
-                                                        calling(dial.target, named),
-                                                        named)
-                                                .flatMap(List::stream)
-                                                .toList(),
-                                        List.of()));
+                race.start(named ->
+                        new Order(
+                                named.contains(current) ? List.of(current) : named,
+                                Stream.of(List.of(current), calling(dial.target, named), named)
+                                        .flatMap(List::stream)
+                                        .toList(),
+                                List.of()));
         replaceCheck(won);
         if (isClosed) {
             won.cancel(false);
         }
-        won.thenAccept(
-                connection -> {
-                    dial.close.accept(connection);
-                    if (!race.winner().equals(Optional.of(current))
-                            && connected().equals(Optional.of(dial))) {
-                        reconnect.run();
-                    }
-                });
+        won.thenAccept(connection -> {
+            dial.close.accept(connection);
+            if (!race.winner().equals(Optional.of(current))
+                    && connected().equals(Optional.of(dial))) {
+                reconnect.run();
+            }
+        });
     }
 
     /** Ends the check in progress. The attempts are ended by those who have begun them. */

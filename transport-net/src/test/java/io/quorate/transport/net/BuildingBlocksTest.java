@@ -105,15 +105,14 @@ class BuildingBlocksTest {
         queue.open();
         BlockingQueue<List<Envelope>> taken = new ArrayBlockingQueue<>(2);
         Thread taker =
-                new Thread(
-                        () -> {
-                            try {
-                                taken.add(queue.take(1_000, Long.MAX_VALUE / 4));
-                                taken.add(queue.take(1_000, Long.MAX_VALUE / 4));
-                            } catch (InterruptedException e) {
-                                Thread.currentThread().interrupt();
-                            }
-                        });
+                new Thread(() -> {
+                    try {
+                        taken.add(queue.take(1_000, Long.MAX_VALUE / 4));
+                        taken.add(queue.take(1_000, Long.MAX_VALUE / 4));
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                });
         taker.start();
         queue.offer(of(1));
         assertThat(taken.poll(30, TimeUnit.SECONDS)).containsExactly(of(1));

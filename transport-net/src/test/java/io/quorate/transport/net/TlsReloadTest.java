@@ -112,14 +112,13 @@ class TlsReloadTest {
 
     @Test
     void filesThatTheTakerRefusesFailTheStart() {
-        assertThatThrownBy(
-                        () ->
-                                new TlsReload(
-                                        files,
-                                        SELF,
-                                        material -> {
-                                            throw new GeneralSecurityException("no such curve");
-                                        }))
+        assertThatThrownBy(() ->
+                        new TlsReload(
+                                files,
+                                SELF,
+                                material -> {
+                                    throw new GeneralSecurityException("no such curve");
+                                }))
                 .isInstanceOf(ConsensusException.class)
                 .hasMessageContaining("no such curve");
     }

@@ -51,10 +51,9 @@ final class GreetingCodec {
                         hello.protocolVersion,
                         hello.payloadBytesMax,
                         hello.keepaliveMillis)
-                .orElseThrow(
-                        () ->
-                                new TProtocolException(
-                                        TProtocolException.INVALID_DATA, "an invalid handshake"));
+                .orElseThrow(() ->
+                        new TProtocolException(
+                                TProtocolException.INVALID_DATA, "an invalid handshake"));
     }
 
     /** The channel of the connection. */

@@ -45,17 +45,13 @@ public final class HostedLog<M> {
     /** Replays the records from before the restart. Call it once, before any other method. */
     public void replay(RecordVisitor visitor) {
         lastLsn = log.firstLsn() - 1;
-        log.replay(
-                (lsn, record) -> {
-                    Invariant.check(
-                            lsn == lastLsn + 1,
-                            "record %d is replayed after record %d",
-                            lsn,
-                            lastLsn);
-                    lastLsn = lsn;
-                    bytes += record.size();
-                    visitor.onRecord(lsn, record);
-                });
+        log.replay((lsn, record) -> {
+            Invariant.check(
+                    lsn == lastLsn + 1, "record %d is replayed after record %d", lsn, lastLsn);
+            lastLsn = lsn;
+            bytes += record.size();
+            visitor.onRecord(lsn, record);
+        });
         Invariant.check(
                 lastLsn == log.lastLsn(),
                 "the replay ended with record %d, and the log with record %d",
@@ -153,15 +149,13 @@ public final class HostedLog<M> {
 
     /** Reads old records on the storage lane, and delivers them to the core. */
     public void load(EffectBatch.Load load) {
-        lanes.storage(
-                () ->
-                        Attempt.run(
-                                () -> {
-                                    Input<M> loaded =
-                                            new Input.Loaded<>(load.fromLsn(), read(load));
-                                    loop.onLoop(() -> loop.step(loaded));
-                                },
-                                failure -> loop.onLoop(() -> loop.stopFor(failure))));
+        lanes.storage(() ->
+                Attempt.run(
+                        () -> {
+                            Input<M> loaded = new Input.Loaded<>(load.fromLsn(), read(load));
+                            loop.onLoop(() -> loop.step(loaded));
+                        },
+                        failure -> loop.onLoop(() -> loop.stopFor(failure))));
     }
 
     private List<Bytes> read(EffectBatch.Load load) {

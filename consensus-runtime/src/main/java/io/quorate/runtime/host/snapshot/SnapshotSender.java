@@ -298,13 +298,12 @@ final class SnapshotSender<M> {
 
     /** Ends a transfer whose snapshot cannot be read. Called on any lane. */
     private void giveUp(NodeId to, Outgoing outgoing) {
-        loop.onLoop(
-                () -> {
-                    if (transfers.get(to) == outgoing) {
-                        withdraw(to, outgoing.snapshot.position());
-                        onEnd(to, outgoing.snapshot.position(), false);
-                    }
-                });
+        loop.onLoop(() -> {
+            if (transfers.get(to) == outgoing) {
+                withdraw(to, outgoing.snapshot.position());
+                onEnd(to, outgoing.snapshot.position(), false);
+            }
+        });
     }
 
     /** Notifies a peer that its transfer has ended, so that it does not wait for its timeout. */
@@ -339,18 +338,17 @@ final class SnapshotSender<M> {
         }
         offeredNanos.values().removeIf(offered -> now - offered > TransferTimer.RETRY_NANOS);
         Map<NodeId, Outgoing> over = new TreeMap<>();
-        transfers.forEach(
-                (to, outgoing) -> {
-                    boolean isReplaced = outgoing.reader == null && !isCurrent(outgoing.snapshot);
-                    // A peer that has been silent for the whole timeout does not count as fetching:
-                    // a fetching peer would have repeated its request long before.
-                    outgoing.fetching &= !outgoing.timer.isTimedOut(now);
-                    if (isReplaced || outgoing.isTimedOut(now, mayHaveOldPeers)) {
-                        over.put(to, outgoing);
-                    } else {
-                        offerIfDue(to, outgoing);
-                    }
-                });
+        transfers.forEach((to, outgoing) -> {
+            boolean isReplaced = outgoing.reader == null && !isCurrent(outgoing.snapshot);
+            // A peer that has been silent for the whole timeout does not count as fetching:
+            // a fetching peer would have repeated its request long before.
+            outgoing.fetching &= !outgoing.timer.isTimedOut(now);
+            if (isReplaced || outgoing.isTimedOut(now, mayHaveOldPeers)) {
+                over.put(to, outgoing);
+            } else {
+                offerIfDue(to, outgoing);
+            }
+        });
         over.forEach((to, outgoing) -> onEnd(to, outgoing.snapshot.position(), false));
     }
 

@@ -234,11 +234,10 @@ final class SnapshotTaker {
         progress.awaitThread();
         long position = prepared.position();
         if (position < position() || (position == position() && !store.isDamaged())) {
-            lanes.background(
-                    () -> {
-                        closeState(prepared);
-                        host.onLoop(() -> published(null));
-                    });
+            lanes.background(() -> {
+                closeState(prepared);
+                host.onLoop(() -> published(null));
+            });
             return;
         }
         Bytes header = host.headerFor(position);
@@ -355,9 +354,8 @@ final class SnapshotTaker {
         permit.release();
         host.snapshotFailed(why, cause);
         takeWaiting()
-                .forEach(
-                        outcome ->
-                                outcome.completeExceptionally(new ConsensusException(why, cause)));
+                .forEach(outcome ->
+                        outcome.completeExceptionally(new ConsensusException(why, cause)));
     }
 
     private void done(long position) {

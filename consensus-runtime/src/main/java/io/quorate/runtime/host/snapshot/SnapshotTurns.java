@@ -114,13 +114,8 @@ final class SnapshotTurns {
     }
 
     private void tellPeers(int kind) {
-        peers().forEach(
-                        peer ->
-                                outbox.send(
-                                        Channel.MESSAGES,
-                                        peer,
-                                        kind,
-                                        HostMessages.position(NO_POSITION)));
+        peers().forEach(peer ->
+                outbox.send(Channel.MESSAGES, peer, kind, HostMessages.position(NO_POSITION)));
     }
 
     private Stream<NodeId> peers() {

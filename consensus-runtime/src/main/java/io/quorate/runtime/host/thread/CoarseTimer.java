@@ -58,12 +58,8 @@ public final class CoarseTimer {
         synchronized (due) {
             tasks = Objects.requireNonNull(due.remove(step));
         }
-        Burst.run(
-                () ->
-                        tasks.forEach(
-                                task ->
-                                        Attempt.run(
-                                                task::run,
-                                                failure -> LOG.error("a timer failed", failure))));
+        Burst.run(() ->
+                tasks.forEach(task ->
+                        Attempt.run(task::run, failure -> LOG.error("a timer failed", failure))));
     }
 }

@@ -64,10 +64,8 @@ public final class MetadataCopies {
     public synchronized void restore() throws IOException {
         List<String> names = disk.list();
         Set<String> originals = new TreeSet<>();
-        names.forEach(
-                name ->
-                        originals.add(
-                                name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name));
+        names.forEach(name ->
+                originals.add(name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name));
         for (String name : originals) {
             if (name.equals(Manifest.NAME) || NoteFile.isName(name)) {
                 restore(names, name);

@@ -61,10 +61,8 @@ public final class CheckpointFiles {
     public Map<String, Path> paths(CheckpointIndex index) throws IOException {
         Path directory =
                 disk.location()
-                        .orElseThrow(
-                                () ->
-                                        new IOException(
-                                                disk.description() + " keeps no checkpoints"));
+                        .orElseThrow(() ->
+                                new IOException(disk.description() + " keeps no checkpoints"));
         Map<String, Path> paths = new TreeMap<>();
         index.copies()
                 .forEach(

@@ -119,13 +119,12 @@ public final class FileSnapshotStore implements SnapshotStore {
     public synchronized Optional<SnapshotInfo> described() {
         long copied = current == null ? 0 : current.copiedBytes();
         return current()
-                .map(
-                        info ->
-                                new SnapshotInfo(
-                                        info.position(),
-                                        info.header(),
-                                        info.size() + copied,
-                                        info.crc32c()));
+                .map(info ->
+                        new SnapshotInfo(
+                                info.position(),
+                                info.header(),
+                                info.size() + copied,
+                                info.crc32c()));
     }
 
     @Override

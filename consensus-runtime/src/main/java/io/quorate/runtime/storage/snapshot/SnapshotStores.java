@@ -29,16 +29,14 @@ public final class SnapshotStores {
         Map<Integer, List<String>> copies = new HashMap<>();
         for (String name : disk.list()) {
             CheckpointFiles.groupOf(name)
-                    .ifPresent(
-                            group -> {
-                                names.putIfAbsent(group, new TreeMap<>());
-                                copies.computeIfAbsent(group, key -> new ArrayList<>()).add(name);
-                            });
+                    .ifPresent(group -> {
+                        names.putIfAbsent(group, new TreeMap<>());
+                        copies.computeIfAbsent(group, key -> new ArrayList<>()).add(name);
+                    });
             FileName.parse(name)
-                    .ifPresent(
-                            parsed ->
-                                    names.computeIfAbsent(parsed.group(), g -> new TreeMap<>())
-                                            .put(parsed.number(), name));
+                    .ifPresent(parsed ->
+                            names.computeIfAbsent(parsed.group(), g -> new TreeMap<>())
+                                    .put(parsed.number(), name));
         }
         TreeMap<Integer, FileSnapshotStore> stores = new TreeMap<>();
         try {

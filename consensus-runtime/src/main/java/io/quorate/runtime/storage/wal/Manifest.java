@@ -103,12 +103,9 @@ public record Manifest(
                 first);
         // A shared log forgets a destroyed group once all its records are gone, so there a group
         // may be missing from newReleased.
-        released.forEach(
-                (group, lsn) ->
-                        checkReleased(
-                                group,
-                                lsn,
-                                newReleased.getOrDefault(group, isShared() ? lsn : null)));
+        released.forEach((group, lsn) ->
+                checkReleased(
+                        group, lsn, newReleased.getOrDefault(group, isShared() ? lsn : null)));
         return new Manifest(identity, first, lastSegment, newReleased);
     }
 

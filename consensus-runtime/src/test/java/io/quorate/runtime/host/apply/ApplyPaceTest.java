@@ -31,15 +31,14 @@ final class ApplyPaceTest {
         rig.prepare = core -> core.leading = leading;
         rig.engine.start();
         rig.isKnown();
-        rig.script(
-                (input, effects) -> {
-                    if (input instanceof Input.Received<String> received) {
-                        decided++;
-                        effects.decide(decided, 1, Bytes.utf8(received.message()));
-                    } else if (input instanceof Input.ReadRequested<String> read) {
-                        effects.releaseRead(read.id(), decided);
-                    }
-                });
+        rig.script((input, effects) -> {
+            if (input instanceof Input.Received<String> received) {
+                decided++;
+                effects.decide(decided, 1, Bytes.utf8(received.message()));
+            } else if (input instanceof Input.ReadRequested<String> read) {
+                effects.releaseRead(read.id(), decided);
+            }
+        });
     }
 
     private void decide(String command, int times) {

@@ -120,11 +120,10 @@ final class LingerTest {
     @Test
     void theLastCallerGoesAheadWithTheRestOfItsBurst() {
         round(1_000, "a");
-        Burst.run(
-                () -> {
-                    mailbox.putProposal("b", 999);
-                    mailbox.putProposal("c", 1);
-                });
+        Burst.run(() -> {
+            mailbox.putProposal("b", 999);
+            mailbox.putProposal("c", 1);
+        });
         lanes.runAll();
         assertThat(batches).containsExactly("abc");
     }
@@ -132,14 +131,13 @@ final class LingerTest {
     @Test
     void aWaitThatEndsDuringABurstKeepsTheOrder() {
         round(0);
-        Burst.run(
-                () -> {
-                    mailbox.putProposal("a", 1);
-                    mailbox.onResults(3, ROUND_NANOS);
-                    mailbox.putProposal("b", 1);
-                    lanes.pass(Linger.NANOS_MAX);
-                    assertThat(batches).isEmpty();
-                });
+        Burst.run(() -> {
+            mailbox.putProposal("a", 1);
+            mailbox.onResults(3, ROUND_NANOS);
+            mailbox.putProposal("b", 1);
+            lanes.pass(Linger.NANOS_MAX);
+            assertThat(batches).isEmpty();
+        });
         lanes.runAll();
         assertThat(batches).containsExactly("ab");
     }

@@ -80,13 +80,12 @@ class MailboxTest {
         Mailbox<Integer> other = new Mailbox<>(lanes, work);
         one.open();
         other.open();
-        Burst.run(
-                () -> {
-                    one.putAndWork(1);
-                    other.putAndWork(2);
-                    one.putAndWork(3);
-                    assertThat(done).isEmpty();
-                });
+        Burst.run(() -> {
+            one.putAndWork(1);
+            other.putAndWork(2);
+            one.putAndWork(3);
+            assertThat(done).isEmpty();
+        });
         assertThat(done).containsExactly("[1, 3]", "[2]", "wake");
     }
 
@@ -94,12 +93,11 @@ class MailboxTest {
     void aThreadThatWorksTakesOverFromAnotherThreadsBurst() {
         List<List<Integer>> batches = new ArrayList<>();
         Mailbox<Integer> mailbox = recording(batches);
-        Burst.run(
-                () -> {
-                    mailbox.putAndWork(1);
-                    onAnotherThread(() -> mailbox.putAndWork(2));
-                    assertThat(batches).containsExactly(List.of(1, 2));
-                });
+        Burst.run(() -> {
+            mailbox.putAndWork(1);
+            onAnotherThread(() -> mailbox.putAndWork(2));
+            assertThat(batches).containsExactly(List.of(1, 2));
+        });
         assertThat(batches).hasSize(1);
     }
 
@@ -107,13 +105,11 @@ class MailboxTest {
     void aBurstTakesOverFromAnotherThreadsBurst() {
         List<List<Integer>> batches = new ArrayList<>();
         Mailbox<Integer> mailbox = recording(batches);
-        Burst.run(
-                () -> {
-                    mailbox.putAndWork(1);
-                    onAnotherThread(
-                            () -> Burst.run(() -> List.of(2, 3).forEach(mailbox::putAndWork)));
-                    assertThat(batches).containsExactly(List.of(1, 2, 3));
-                });
+        Burst.run(() -> {
+            mailbox.putAndWork(1);
+            onAnotherThread(() -> Burst.run(() -> List.of(2, 3).forEach(mailbox::putAndWork)));
+            assertThat(batches).containsExactly(List.of(1, 2, 3));
+        });
         assertThat(batches).hasSize(1);
     }
 
@@ -138,11 +134,10 @@ class MailboxTest {
         CountDownLatch begun = new CountDownLatch(1);
         Mailbox<Integer> mailbox = new Mailbox<>(lanes, batch -> begun.countDown());
         mailbox.open();
-        Burst.run(
-                () -> {
-                    IntStream.range(0, 300).forEach(mailbox::put);
-                    await(begun);
-                });
+        Burst.run(() -> {
+            IntStream.range(0, 300).forEach(mailbox::put);
+            await(begun);
+        });
     }
 
     @Test
@@ -150,12 +145,11 @@ class MailboxTest {
         CountDownLatch begun = new CountDownLatch(1);
         Mailbox<Integer> mailbox = new Mailbox<>(lanes, batch -> begun.countDown());
         mailbox.open();
-        Burst.run(
-                () -> {
-                    mailbox.put(1, 150);
-                    mailbox.put(2, 150);
-                    await(begun);
-                });
+        Burst.run(() -> {
+            mailbox.put(1, 150);
+            mailbox.put(2, 150);
+            await(begun);
+        });
     }
 
     @Test
@@ -163,12 +157,11 @@ class MailboxTest {
         CountDownLatch begun = new CountDownLatch(1);
         Mailbox<Integer> mailbox = new Mailbox<>(lanes, batch -> begun.countDown());
         mailbox.open();
-        Burst.run(
-                () -> {
-                    mailbox.put(1);
-                    mailbox.putLong(2);
-                    await(begun);
-                });
+        Burst.run(() -> {
+            mailbox.put(1);
+            mailbox.putLong(2);
+            await(begun);
+        });
     }
 
     @Test
@@ -177,13 +170,12 @@ class MailboxTest {
         Mailbox<Integer> mailbox = new Mailbox<>(lanes, batch -> begun.countDown());
         mailbox.open();
         Thread other = new Thread(() -> mailbox.put(2));
-        Burst.run(
-                () -> {
-                    mailbox.put(1);
-                    now.addAndGet(TimeUnit.MILLISECONDS.toNanos(3));
-                    other.start();
-                    await(begun);
-                });
+        Burst.run(() -> {
+            mailbox.put(1);
+            now.addAndGet(TimeUnit.MILLISECONDS.toNanos(3));
+            other.start();
+            await(begun);
+        });
     }
 
     @Test
@@ -268,11 +260,10 @@ class MailboxTest {
         List<Integer> left = new ArrayList<>();
         List<Integer> seen = new ArrayList<>();
         Thread closer =
-                new Thread(
-                        () -> {
-                            left.addAll(mailbox.close());
-                            seen.addAll(worked);
-                        });
+                new Thread(() -> {
+                    left.addAll(mailbox.close());
+                    seen.addAll(worked);
+                });
         closer.start();
         while (closer.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();

@@ -307,14 +307,13 @@ class SnapshotTransferTest {
     }
 
     private static void decideAndWantSnapshot(Rig rig, long position) {
-        rig.script(
-                (input, effects) -> {
-                    if (input instanceof Input.Received) {
-                        effects.decide(position, 1, Bytes.utf8("b"));
-                    } else if (input instanceof Input.Applied) {
-                        effects.takeSnapshot();
-                    }
-                });
+        rig.script((input, effects) -> {
+            if (input instanceof Input.Received) {
+                effects.decide(position, 1, Bytes.utf8("b"));
+            } else if (input instanceof Input.Applied) {
+                effects.takeSnapshot();
+            }
+        });
         rig.arrives(rig.peer(), HostMessages.MESSAGE, Bytes.utf8("decide"));
         rig.lanes.runAll();
     }
@@ -322,13 +321,12 @@ class SnapshotTransferTest {
     /** Appends and decides commands of 1 MiB. */
     private static void growLog(Rig rig, int commands) {
         Bytes large = Bytes.wrap(new byte[1 << 20]);
-        rig.script(
-                (input, effects) -> {
-                    if (input instanceof Input.Received) {
-                        effects.append(large);
-                        effects.decide(++rig.core().decided, 1, Bytes.utf8("a"));
-                    }
-                });
+        rig.script((input, effects) -> {
+            if (input instanceof Input.Received) {
+                effects.append(large);
+                effects.decide(++rig.core().decided, 1, Bytes.utf8("a"));
+            }
+        });
         for (int i = 0; i < commands; i++) {
             rig.arrives(rig.peer(), HostMessages.MESSAGE, Bytes.utf8("decide"));
             rig.lanes.runAll();
@@ -522,14 +520,13 @@ class SnapshotTransferTest {
     void whatIsDecidedInTheSameBatchComesBeforeTheSnapshot() {
         try (Rig sender = withSnapshot();
                 Rig receiver = Rig.started(Rig.TWO)) {
-            receiver.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.SnapshotOffered) {
-                            effects.acceptSnapshot();
-                        } else if (input instanceof Input.Received) {
-                            effects.decide(1, 1, Bytes.utf8("a"));
-                        }
-                    });
+            receiver.script((input, effects) -> {
+                if (input instanceof Input.SnapshotOffered) {
+                    effects.acceptSnapshot();
+                } else if (input instanceof Input.Received) {
+                    effects.decide(1, 1, Bytes.utf8("a"));
+                }
+            });
             receiver.journal.beforeRestore =
                     () -> receiver.arrives(Rig.ONE, HostMessages.MESSAGE, Bytes.utf8("decide"));
             offer(sender);
@@ -611,12 +608,11 @@ class SnapshotTransferTest {
             }
             receiver.lanes.runLoop();
             receiver.lanes.runBackground();
-            receiver.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Received) {
-                            effects.decide(1, 1, Bytes.utf8("a"));
-                        }
-                    });
+            receiver.script((input, effects) -> {
+                if (input instanceof Input.Received) {
+                    effects.decide(1, 1, Bytes.utf8("a"));
+                }
+            });
             receiver.arrives(Rig.ONE, HostMessages.MESSAGE, Bytes.utf8("the same, by the log"));
             receiver.lanes.runLoop();
             assertThat(receiver.journal.content).isEmpty();
@@ -641,14 +637,13 @@ class SnapshotTransferTest {
             receiver.lanes.runLoop();
             receiver.lanes.runBackground();
             long[] position = {0};
-            receiver.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Proposed<String> proposed) {
-                            position[0]++;
-                            effects.assign(proposed.id(), position[0], 1);
-                            effects.decide(position[0], 1, proposed.command());
-                        }
-                    });
+            receiver.script((input, effects) -> {
+                if (input instanceof Input.Proposed<String> proposed) {
+                    position[0]++;
+                    effects.assign(proposed.id(), position[0], 1);
+                    effects.decide(position[0], 1, proposed.command());
+                }
+            });
             CompletableFuture<ProposalResult> overtaken =
                     receiver.engine.propose(Bytes.utf8("a")).toCompletableFuture();
             CompletableFuture<ProposalResult> next =
@@ -672,13 +667,12 @@ class SnapshotTransferTest {
             offer(sender);
             deliver(take(sender), receiver);
             long[] position = {0};
-            receiver.script(
-                    (input, effects) -> {
-                        if (input instanceof Input.Proposed<String> proposed) {
-                            position[0]++;
-                            effects.decide(position[0], 1, proposed.command());
-                        }
-                    });
+            receiver.script((input, effects) -> {
+                if (input instanceof Input.Proposed<String> proposed) {
+                    position[0]++;
+                    effects.decide(position[0], 1, proposed.command());
+                }
+            });
             receiver.engine.propose(Bytes.utf8("a"));
             receiver.engine.propose(Bytes.utf8("b"));
             receiver.lanes.runAll();
@@ -709,32 +703,29 @@ class SnapshotTransferTest {
     }
 
     private static void decide(Rig rig, String command) {
-        rig.script(
-                (input, effects) -> {
-                    if (input instanceof Input.Proposed<String> proposed) {
-                        effects.decide(1, 1, proposed.command());
-                    }
-                });
+        rig.script((input, effects) -> {
+            if (input instanceof Input.Proposed<String> proposed) {
+                effects.decide(1, 1, proposed.command());
+            }
+        });
         rig.engine.propose(Bytes.utf8(command));
         rig.lanes.runAll();
     }
 
     private static void acceptOffers(Rig rig) {
-        rig.script(
-                (input, effects) -> {
-                    if (input instanceof Input.SnapshotOffered) {
-                        effects.acceptSnapshot();
-                    }
-                });
+        rig.script((input, effects) -> {
+            if (input instanceof Input.SnapshotOffered) {
+                effects.acceptSnapshot();
+            }
+        });
     }
 
     private static void offer(Rig sender) {
-        sender.script(
-                (input, effects) -> {
-                    if (input instanceof Input.Received) {
-                        effects.sendSnapshot(Rig.TWO, "take this");
-                    }
-                });
+        sender.script((input, effects) -> {
+            if (input instanceof Input.Received) {
+                effects.sendSnapshot(Rig.TWO, "take this");
+            }
+        });
         sender.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("I am behind"));
         sender.lanes.runAll();
     }

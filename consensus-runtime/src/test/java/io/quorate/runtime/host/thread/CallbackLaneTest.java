@@ -34,13 +34,12 @@ class CallbackLaneTest {
     @Test
     void theCallOfACallbackThatBlocksIsSentMeanwhile() {
         lane.execute(this::call);
-        lane.execute(
-                () -> {
-                    now += 50_000_000;
-                    timer.remove().run();
-                    pool.remove().run();
-                    done.add("returned");
-                });
+        lane.execute(() -> {
+            now += 50_000_000;
+            timer.remove().run();
+            pool.remove().run();
+            done.add("returned");
+        });
 
         pool.remove().run();
 

@@ -48,12 +48,11 @@ class PassQueueTest {
 
     @Test
     void waitingTasksShareAThreadAndTheirWakeUps() {
-        Burst.run(
-                () -> {
-                    one.execute(waking("a"));
-                    other.execute(waking("b"));
-                    assertThat(pool).isEmpty();
-                });
+        Burst.run(() -> {
+            one.execute(waking("a"));
+            other.execute(waking("b"));
+            assertThat(pool).isEmpty();
+        });
         one.execute(waking("c"));
         assertThat(pool).hasSize(1);
         runPool();
@@ -74,12 +73,11 @@ class PassQueueTest {
     @Test
     void theWatchdogFreesWhatABlockedTaskHoldsUp() {
         one.execute(waking("before"));
-        other.execute(
-                () -> {
-                    watchTwice();
-                    runPool();
-                    done.add("unblocked");
-                });
+        other.execute(() -> {
+            watchTwice();
+            runPool();
+            done.add("unblocked");
+        });
         one.execute(() -> done.add("behind"));
         runPool();
         assertThat(done).containsExactly("before", "wake", "behind", "unblocked");
@@ -88,25 +86,23 @@ class PassQueueTest {
     @Test
     void theWatchdogEndsTheBurstOfALastTask() {
         one.execute(waking("before"));
-        other.execute(
-                () -> {
-                    watchTwice();
-                    runPool();
-                    done.add("unblocked");
-                });
+        other.execute(() -> {
+            watchTwice();
+            runPool();
+            done.add("unblocked");
+        });
         runPool();
         assertThat(done).containsExactly("before", "wake", "unblocked");
     }
 
     @Test
     void aTaskThatArrivesBehindABlockedOneGetsAThread() {
-        one.execute(
-                () -> {
-                    other.execute(() -> done.add("behind"));
-                    watchTwice();
-                    runPool();
-                    done.add("unblocked");
-                });
+        one.execute(() -> {
+            other.execute(() -> done.add("behind"));
+            watchTwice();
+            runPool();
+            done.add("unblocked");
+        });
         runPool();
         assertThat(done).containsExactly("behind", "unblocked");
     }
@@ -114,11 +110,10 @@ class PassQueueTest {
     @Test
     void theWatchdogLeavesAThreadAloneThatGetsOn() {
         for (int i = 0; i < 5; i++) {
-            one.execute(
-                    () -> {
-                        watchdog.remove().run();
-                        done.add("threads asked: " + pool.size());
-                    });
+            one.execute(() -> {
+                watchdog.remove().run();
+                done.add("threads asked: " + pool.size());
+            });
         }
         runPool();
         assertThat(done).hasSize(5).containsOnly("threads asked: 0");
@@ -127,11 +122,10 @@ class PassQueueTest {
     @Test
     void aPassThatTakesLongWakesInBetween() {
         for (int i = 0; i < 6; i++) {
-            one.execute(
-                    () -> {
-                        now += PassQueue.SLOW_NANOS;
-                        waking("a").run();
-                    });
+            one.execute(() -> {
+                now += PassQueue.SLOW_NANOS;
+                waking("a").run();
+            });
         }
         runPool();
         assertThat(done).containsExactly("a", "a", "a", "a", "wake", "a", "a", "wake");
@@ -161,10 +155,9 @@ class PassQueueTest {
     @Test
     void aTaskThatThrowsLosesNoOtherTaskOrWakeUp() {
         one.execute(waking("before"));
-        other.execute(
-                () -> {
-                    throw new IllegalStateException("on purpose");
-                });
+        other.execute(() -> {
+            throw new IllegalStateException("on purpose");
+        });
         one.execute(() -> done.add("behind"));
         assertThatThrownBy(this::runPool).hasMessage("on purpose");
         runPool();
@@ -173,13 +166,12 @@ class PassQueueTest {
 
     @Test
     void aCallerThatBlocksInABurstHoldsUpNoTask() {
-        Burst.run(
-                () -> {
-                    one.execute(() -> done.add("a"));
-                    watchTwice();
-                    runPool();
-                    done.add("unblocked");
-                });
+        Burst.run(() -> {
+            one.execute(() -> done.add("a"));
+            watchTwice();
+            runPool();
+            done.add("unblocked");
+        });
         assertThat(done).containsExactly("a", "unblocked");
         assertThat(pool).isEmpty();
     }

@@ -38,11 +38,10 @@ class OutlineFilesTest {
     void aFileIsNotRemovedWhileAReaderOpensIt() throws IOException {
         append(1);
         FutureTask<?> removal =
-                new FutureTask<>(
-                        () -> {
-                            outlines.remove(SEGMENT);
-                            return true;
-                        });
+                new FutureTask<>(() -> {
+                    outlines.remove(SEGMENT);
+                    return true;
+                });
         disk.beforeOpen = () -> race(removal);
 
         assertThat(outlines.read(WalNode.INCARNATION, SEGMENT)).isEmpty();
@@ -55,11 +54,10 @@ class OutlineFilesTest {
     void appendsGoToANewFileWhileAnUnsyncableOneIsRemoved() throws IOException {
         append(1);
         FutureTask<?> append =
-                new FutureTask<>(
-                        () -> {
-                            append(2);
-                            return true;
-                        });
+                new FutureTask<>(() -> {
+                    append(2);
+                    return true;
+                });
         disk.lacksRoomForMetadata = true;
         disk.beforeNameChanges =
                 name -> {

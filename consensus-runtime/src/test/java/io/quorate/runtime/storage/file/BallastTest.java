@@ -32,12 +32,10 @@ class BallastTest {
         DiskFullException full = new DiskFullException("full");
         Iterator<DiskFullException> once = List.of(full).iterator();
 
-        assertThatThrownBy(
-                        () ->
-                                ballast.write(
-                                        () -> {
-                                            throw once.next();
-                                        }))
+        assertThatThrownBy(() ->
+                        ballast.write(() -> {
+                            throw once.next();
+                        }))
                 .isSameAs(full);
     }
 }

@@ -294,10 +294,8 @@ class CheckpointTest {
         take(store, 2, kept);
         Files.writeString(directory.resolve(copies(FileDisk.in(directory)).get(0)), "x");
 
-        assertThatThrownBy(
-                        () ->
-                                CheckpointExport.write(
-                                        store, replaced, OutputStream.nullOutputStream()))
+        assertThatThrownBy(() ->
+                        CheckpointExport.write(store, replaced, OutputStream.nullOutputStream()))
                 .hasMessageContaining("is damaged");
 
         assertThat(store.isDamaged()).isTrue();

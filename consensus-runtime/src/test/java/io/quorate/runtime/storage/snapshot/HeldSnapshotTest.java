@@ -103,10 +103,9 @@ class HeldSnapshotTest {
                         disk.list().get(0),
                         info,
                         Optional.empty(),
-                        Optional.of(
-                                () -> {
-                                    throw interrupted;
-                                }));
+                        Optional.of(() -> {
+                            throw interrupted;
+                        }));
         snapshot.retain();
 
         try (HeldSnapshot held = new HeldSnapshot(store, snapshot, () -> {})) {

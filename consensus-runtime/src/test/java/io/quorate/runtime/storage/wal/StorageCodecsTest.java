@@ -187,10 +187,8 @@ class StorageCodecsTest {
         Bytes file = metadataFile(content);
 
         assertThat(NoteFile.read(diskWith(NOTE, file), INCARNATION, GROUP)).contains(content);
-        assertThatThrownBy(
-                        () ->
-                                NoteFile.read(
-                                        diskWith(NOTE, damage.applyTo(file)), INCARNATION, GROUP))
+        assertThatThrownBy(() ->
+                        NoteFile.read(diskWith(NOTE, damage.applyTo(file)), INCARNATION, GROUP))
                 .isInstanceOf(ConsensusException.class);
     }
 
@@ -225,13 +223,12 @@ class StorageCodecsTest {
                         numbers,
                         numbers,
                         Arbitraries.maps(ints(), numbers).ofMaxSize(3))
-                .as(
-                        (node, incarnation, first, count, released) ->
-                                new Manifest(
-                                        new Identity(new ClusterId("c"), node, "e", incarnation),
-                                        first,
-                                        first + count - 2,
-                                        new TreeMap<>(released)));
+                .as((node, incarnation, first, count, released) ->
+                        new Manifest(
+                                new Identity(new ClusterId("c"), node, "e", incarnation),
+                                first,
+                                first + count - 2,
+                                new TreeMap<>(released)));
     }
 
     @Provide

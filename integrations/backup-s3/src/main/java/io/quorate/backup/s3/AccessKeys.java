@@ -56,10 +56,9 @@ final class AccessKeys implements AwsCredentialsProvider {
     private AwsCredentials fromEnvironment() {
         String secret =
                 settings.variable("AWS_SECRET_ACCESS_KEY")
-                        .orElseThrow(
-                                () ->
-                                        new SetupException(
-                                                "there is no secret key; give the S3 setting secret_key_file or AWS_SECRET_ACCESS_KEY, or choose a role with the S3 setting credentials"));
+                        .orElseThrow(() ->
+                                new SetupException(
+                                        "there is no secret key; give the S3 setting secret_key_file or AWS_SECRET_ACCESS_KEY, or choose a role with the S3 setting credentials"));
         Optional<String> token = settings.variable("AWS_SESSION_TOKEN");
         return token.isPresent()
                 ? AwsSessionCredentials.create(keyId(), secret, token.get())
@@ -70,10 +69,9 @@ final class AccessKeys implements AwsCredentialsProvider {
         return settings.keyIdFile()
                 .map(AccessKeys::keyIdIn)
                 .or(settings::keyId)
-                .orElseThrow(
-                        () ->
-                                new SetupException(
-                                        "the access key has no ID; give the S3 setting access_key_id or AWS_ACCESS_KEY_ID"));
+                .orElseThrow(() ->
+                        new SetupException(
+                                "the access key has no ID; give the S3 setting access_key_id or AWS_ACCESS_KEY_ID"));
     }
 
     private static String keyIdIn(Path file) {

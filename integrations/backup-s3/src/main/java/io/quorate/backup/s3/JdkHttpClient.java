@@ -169,20 +169,18 @@ final class JdkHttpClient implements SdkHttpClient {
     private static HttpRequest translated(HttpExecuteRequest request, Deadline deadline) {
         SdkHttpRequest head = request.httpRequest();
         HttpRequest.Builder builder = HttpRequest.newBuilder(head.getUri());
-        head.forEachHeader(
-                (name, values) -> {
-                    if (!RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
-                        values.forEach(value -> addHeader(builder, name, value));
-                    }
-                });
+        head.forEachHeader((name, values) -> {
+            if (!RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
+                values.forEach(value -> addHeader(builder, name, value));
+            }
+        });
         long length = head.firstMatchingHeader("Content-Length").map(Long::parseLong).orElse(0L);
         HttpRequest.BodyPublisher body =
                 request.contentStreamProvider()
                         .filter(content -> length > 0)
-                        .map(
-                                content ->
-                                        HttpRequest.BodyPublishers.ofInputStream(
-                                                () -> deadline.counting(content.newStream())))
+                        .map(content ->
+                                HttpRequest.BodyPublishers.ofInputStream(
+                                        () -> deadline.counting(content.newStream())))
                         .map(stream -> HttpRequest.BodyPublishers.fromPublisher(stream, length))
                         .orElseGet(HttpRequest.BodyPublishers::noBody);
         return builder.method(head.method().name(), body).build();

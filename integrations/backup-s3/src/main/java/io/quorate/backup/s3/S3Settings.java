@@ -118,10 +118,8 @@ final class S3Settings {
     private static Optional<URI> url(String text) {
         try {
             return Optional.of(new URI(text))
-                    .filter(
-                            url ->
-                                    "http".equals(url.getScheme())
-                                            || "https".equals(url.getScheme()))
+                    .filter(url ->
+                            "http".equals(url.getScheme()) || "https".equals(url.getScheme()))
                     .filter(url -> url.getHost() != null && url.getPort() <= 0xffff)
                     .filter(url -> url.getUserInfo() == null && url.getQuery() == null);
         } catch (URISyntaxException e) {
@@ -132,11 +130,9 @@ final class S3Settings {
     /** Empty for Amazon's. */
     Optional<URI> endpoint() {
         return text(ENDPOINT, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL")
-                .map(
-                        text ->
-                                checkedUrl(
-                                        text,
-                                        "the endpoint in AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL"));
+                .map(text ->
+                        checkedUrl(
+                                text, "the endpoint in AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL"));
     }
 
     /** Where a web identity is exchanged for credentials; empty for Amazon's service. */
@@ -188,11 +184,8 @@ final class S3Settings {
 
     private Optional<String> text(String key, String... variables) {
         return unlessBlank(settings.text(key))
-                .or(
-                        () ->
-                                Stream.of(variables)
-                                        .flatMap(name -> variable(name).stream())
-                                        .findFirst());
+                .or(() ->
+                        Stream.of(variables).flatMap(name -> variable(name).stream()).findFirst());
     }
 
     private static Optional<String> unlessBlank(String text) {

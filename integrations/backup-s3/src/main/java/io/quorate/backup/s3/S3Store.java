@@ -79,10 +79,8 @@ final class S3Store implements ObjectStore {
                         "read",
                         name,
                         s3 -> s3.getObject(request, (head, body) -> read(head, body, bytesMax)));
-        return content.orElseThrow(
-                () ->
-                        new IOException(
-                                location.urlOf(name) + " has more than " + bytesMax + " bytes"));
+        return content.orElseThrow(() ->
+                new IOException(location.urlOf(name) + " has more than " + bytesMax + " bytes"));
     }
 
     /** Empty if the object is too large. */
@@ -213,14 +211,10 @@ final class S3Store implements ObjectStore {
                         "delete from",
                         "",
                         s3 ->
-                                s3.deleteObjects(
-                                                request ->
-                                                        request.bucket(location.bucket())
-                                                                .delete(
-                                                                        batch ->
-                                                                                batch.objects(keys)
-                                                                                        .quiet(
-                                                                                                true)))
+                                s3.deleteObjects(request ->
+                                                request.bucket(location.bucket())
+                                                        .delete(batch ->
+                                                                batch.objects(keys).quiet(true)))
                                         .errors());
         return errors.stream().filter(error -> !"NoSuchKey".equals(error.code())).toList();
     }
@@ -228,10 +222,8 @@ final class S3Store implements ObjectStore {
     private <T> T call(String verb, String name, Function<S3Client, T> call) throws IOException {
         try {
             return call.apply(
-                    client().orElseThrow(
-                                    () ->
-                                            new IOException(
-                                                    cannot(verb, name) + "the store is closed")));
+                    client().orElseThrow(() ->
+                            new IOException(cannot(verb, name) + "the store is closed")));
         } catch (RuntimeException e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new InterruptedIOException(cannot(verb, name) + "interrupted");

@@ -128,15 +128,14 @@ class CredentialsTest {
         assertThatThrownBy(() -> write(Map.of("secret_key_file", file.toString()), Map.of()))
                 .hasMessageContaining(file + " must have the secret key")
                 .satisfies(CredentialsTest::isDiscreet);
-        assertThatThrownBy(
-                        () ->
-                                write(
-                                        Map.of("access_key_id", "id"),
-                                        Map.of(
-                                                "AWS_SECRET_ACCESS_KEY",
-                                                "hush",
-                                                "AWS_SESSION_TOKEN",
-                                                "hush\nhush")))
+        assertThatThrownBy(() ->
+                        write(
+                                Map.of("access_key_id", "id"),
+                                Map.of(
+                                        "AWS_SECRET_ACCESS_KEY",
+                                        "hush",
+                                        "AWS_SESSION_TOKEN",
+                                        "hush\nhush")))
                 .hasMessageContaining("check the credentials")
                 .satisfies(CredentialsTest::isDiscreet);
     }
@@ -171,11 +170,11 @@ class CredentialsTest {
                 cloud.reply(
                         200,
                         """
-                <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
-                <AccessKeyId>role</AccessKeyId><SecretAccessKey>s</SecretAccessKey>
-                <SessionToken>t</SessionToken><Expiration>2100-01-01T00:00:00Z</Expiration>
-                </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
-                """));
+                        <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
+                        <AccessKeyId>role</AccessKeyId><SecretAccessKey>s</SecretAccessKey>
+                        <SessionToken>t</SessionToken><Expiration>2100-01-01T00:00:00Z</Expiration>
+                        </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
+                        """));
         Path token = Files.writeString(folder.resolve("token"), "signed");
         write(
                 Map.of("credentials", "web_identity"),

@@ -55,14 +55,13 @@ class FolderStoreTest extends ObjectStoreContract {
         List<FutureTask<Object>> nodes = new ArrayList<>();
         for (String name : List.of("a/b/1", "a/b/2")) {
             nodes.add(
-                    new FutureTask<>(
-                            () -> {
-                                for (int i = 0; i < 100; i++) {
-                                    put(name);
-                                    store().delete(List.of(name));
-                                }
-                                return name;
-                            }));
+                    new FutureTask<>(() -> {
+                        for (int i = 0; i < 100; i++) {
+                            put(name);
+                            store().delete(List.of(name));
+                        }
+                        return name;
+                    }));
         }
         nodes.forEach(node -> new Thread(node).start());
         for (FutureTask<Object> node : nodes) {

@@ -65,13 +65,12 @@ class S3FaultsTest {
 
         assertThat(server.requests)
                 .hasSize(2)
-                .allSatisfy(
-                        request -> {
-                            assertThat(request.uri()).hasPath("/bucket/p/a");
-                            assertThat(request.body()).isEqualTo("abc");
-                            assertThat(request.headers().getFirst("Content-MD5"))
-                                    .isEqualTo("kAFQmDzST7DWlj99KOF/cg==");
-                        });
+                .allSatisfy(request -> {
+                    assertThat(request.uri()).hasPath("/bucket/p/a");
+                    assertThat(request.body()).isEqualTo("abc");
+                    assertThat(request.headers().getFirst("Content-MD5"))
+                            .isEqualTo("kAFQmDzST7DWlj99KOF/cg==");
+                });
     }
 
     @Test
@@ -116,12 +115,11 @@ class S3FaultsTest {
     @EnumSource
     void aHangEndsByAnInterrupt(Hang place) throws InterruptedException {
         FutureTask<Boolean> call =
-                new FutureTask<>(
-                        () -> {
-                            assertThatThrownBy(() -> hangIn(place))
-                                    .isInstanceOf(InterruptedIOException.class);
-                            return Thread.interrupted();
-                        });
+                new FutureTask<>(() -> {
+                    assertThatThrownBy(() -> hangIn(place))
+                            .isInstanceOf(InterruptedIOException.class);
+                    return Thread.interrupted();
+                });
         Thread caller = new Thread(call);
         caller.start();
         server.hanging.await();
@@ -137,12 +135,8 @@ class S3FaultsTest {
                 server.reply(200, "<DeleteResult>" + refusal + "</DeleteResult>"),
                 server.reply(200, "<DeleteResult/>"));
 
-        assertThatThrownBy(
-                        () ->
-                                store.delete(
-                                        IntStream.range(0, 2001)
-                                                .mapToObj(Integer::toString)
-                                                .toList()))
+        assertThatThrownBy(() ->
+                        store.delete(IntStream.range(0, 2001).mapToObj(Integer::toString).toList()))
                 .hasMessageContaining("keeps 1 of 2001 objects, such as p/7 (AccessDenied: No)");
         assertThat(server.requests)
                 .map(request -> request.body().split("<Key>", -1).length - 1)

@@ -21,12 +21,11 @@ public final class Permissions {
         Permission.Type type = permission.getPermType();
         return keys(permission.getKey(), permission.getRangeEnd())
                 .filter(keys -> type != Permission.Type.UNRECOGNIZED)
-                .map(
-                        keys ->
-                                keys.toBuilder()
-                                        .setRead(type != Permission.Type.WRITE)
-                                        .setWrite(type != Permission.Type.READ)
-                                        .build());
+                .map(keys ->
+                        keys.toBuilder()
+                                .setRead(type != Permission.Type.WRITE)
+                                .setWrite(type != Permission.Type.READ)
+                                .build());
     }
 
     /** A grant without permissions; empty if the range has no key. */

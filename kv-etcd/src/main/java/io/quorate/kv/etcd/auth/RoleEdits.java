@@ -83,10 +83,8 @@ public final class RoleEdits {
                 Permissions.keys(request.getKey(), request.getRangeEnd())
                         .map(keys -> without(role, keys).build())
                         .filter(rest -> !rest.equals(role))
-                        .orElseThrow(
-                                () ->
-                                        AuthErrors.precondition(
-                                                "permission is not granted to the role")));
+                        .orElseThrow(() ->
+                                AuthErrors.precondition("permission is not granted to the role")));
     }
 
     /** Compares grants as etcd's clients see them. */
@@ -96,13 +94,12 @@ public final class RoleEdits {
                 .clearGrants()
                 .addAllGrants(
                         role.getGrantsList().stream()
-                                .filter(
-                                        grant ->
-                                                grant.getSpace() != Space.ETCD
-                                                        || !Permissions.of(grant).toBuilder()
-                                                                .clearPermType()
-                                                                .build()
-                                                                .equals(range))
+                                .filter(grant ->
+                                        grant.getSpace() != Space.ETCD
+                                                || !Permissions.of(grant).toBuilder()
+                                                        .clearPermType()
+                                                        .build()
+                                                        .equals(range))
                                 .toList());
     }
 }

@@ -130,10 +130,9 @@ final class Exchange {
 
     private void finishWith(HttpObject last) {
         channel.writeAndFlush(last)
-                .addListener(
-                        written -> {
-                            end();
-                            onFinished.accept(keepAlive && written.isSuccess());
-                        });
+                .addListener(written -> {
+                    end();
+                    onFinished.accept(keepAlive && written.isSuccess());
+                });
     }
 }

@@ -84,12 +84,11 @@ final class JsonCall implements Call {
 
     private void open(Destination destination) {
         listener = destination.open(method, this);
-        exchange.whenEnded(
-                () -> {
-                    hasEnded = true;
-                    unread.close();
-                    listener.onEnd();
-                });
+        exchange.whenEnded(() -> {
+            hasEnded = true;
+            unread.close();
+            listener.onEnd();
+        });
         if (!method.takesManyRequests()) {
             listener.onRequest(requests.isEmpty() ? method.request() : requests.remove());
         }
@@ -168,11 +167,10 @@ final class JsonCall implements Call {
             return;
         }
         spooled.thread()
-                .execute(
-                        () -> {
-                            Optional<String> piece = nextPiece(json);
-                            onEventLoop(() -> writePiece(piece, () -> writeRest(json, spooled)));
-                        });
+                .execute(() -> {
+                    Optional<String> piece = nextPiece(json);
+                    onEventLoop(() -> writePiece(piece, () -> writeRest(json, spooled)));
+                });
     }
 
     /** Empty if the spool has dropped the reply. */
@@ -193,33 +191,30 @@ final class JsonCall implements Call {
             return;
         }
         stream(piece.get())
-                .addListener(
-                        written -> {
-                            unread.releaseAll();
-                            if (!written.isSuccess()) {
-                                exchange.abort();
-                            }
-                            onEventLoop(next);
-                        });
+                .addListener(written -> {
+                    unread.releaseAll();
+                    if (!written.isSuccess()) {
+                        exchange.abort();
+                    }
+                    onEventLoop(next);
+                });
     }
 
     private void inTurn(Runnable write) {
-        enqueue(
-                () -> {
-                    write.run();
-                    nextWrite();
-                });
+        enqueue(() -> {
+            write.run();
+            nextWrite();
+        });
     }
 
     /** Queues a write, which must end with {@link #nextWrite}. */
     private void enqueue(Runnable write) {
-        onEventLoop(
-                () -> {
-                    writes.add(write);
-                    if (writes.size() == 1) {
-                        write.run();
-                    }
-                });
+        onEventLoop(() -> {
+            writes.add(write);
+            if (writes.size() == 1) {
+                write.run();
+            }
+        });
     }
 
     private void nextWrite() {
@@ -262,29 +257,26 @@ final class JsonCall implements Call {
     @Override
     public void complete() {
         if (method.sendsManyReplies()) {
-            inTurn(
-                    () -> {
-                        startStream();
-                        exchange.endStream();
-                    });
+            inTurn(() -> {
+                startStream();
+                exchange.endStream();
+            });
         }
     }
 
     @Override
     public void fail(EtcdException error) {
-        inTurn(
-                () -> {
-                    if (isStreaming) {
-                        stream(Responses.streamError(error));
-                        exchange.endStream();
-                    } else if (method.sendsManyReplies()) {
-                        exchange.respond(
-                                Responses.json(
-                                        Responses.status(error), Responses.streamError(error)));
-                    } else {
-                        exchange.respond(Responses.error(error));
-                    }
-                });
+        inTurn(() -> {
+            if (isStreaming) {
+                stream(Responses.streamError(error));
+                exchange.endStream();
+            } else if (method.sendsManyReplies()) {
+                exchange.respond(
+                        Responses.json(Responses.status(error), Responses.streamError(error)));
+            } else {
+                exchange.respond(Responses.error(error));
+            }
+        });
     }
 
     private void onEventLoop(Runnable task) {

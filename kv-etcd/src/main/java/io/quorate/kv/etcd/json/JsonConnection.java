@@ -222,13 +222,12 @@ final class JsonConnection extends ChannelInboundHandlerAdapter {
      */
     ChannelFuture drain() {
         channel.eventLoop()
-                .execute(
-                        () -> {
-                            isDraining = true;
-                            if (exchange == null) {
-                                close();
-                            }
-                        });
+                .execute(() -> {
+                    isDraining = true;
+                    if (exchange == null) {
+                        close();
+                    }
+                });
         return channel.closeFuture();
     }
 

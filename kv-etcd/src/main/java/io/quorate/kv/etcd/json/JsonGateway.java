@@ -130,10 +130,8 @@ public final class JsonGateway implements Http1Service {
         List<ChannelFuture> closed =
                 connections.close().stream().map(JsonConnection::drain).toList();
         long deadline = System.nanoTime() + FrontEndLimits.SHUTDOWN_GRACE.toNanos();
-        closed.forEach(
-                each ->
-                        each.awaitUninterruptibly(
-                                deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
+        closed.forEach(each ->
+                each.awaitUninterruptibly(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
         kill();
     }
 

@@ -34,11 +34,10 @@ final class LongJson {
     }
 
     private void add(Supplier<String> part) {
-        parts.add(
-                text -> {
-                    text.append(part.get());
-                    return false;
-                });
+        parts.add(text -> {
+            text.append(part.get());
+            return false;
+        });
     }
 
     private void add(Message message) {

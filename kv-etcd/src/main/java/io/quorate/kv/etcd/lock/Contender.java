@@ -68,12 +68,11 @@ final class Contender<R> {
         ByteString key = queue.keyOf(lease);
         CompletableFuture<TxnResponse> joined = store.txn(joining(key, lease), sender);
         steps.result()
-                .whenComplete(
-                        (won, failure) -> {
-                            if (failure != null) {
-                                ownKey(joined, key).thenAccept(own -> own.ifPresent(this::leave));
-                            }
-                        });
+                .whenComplete((won, failure) -> {
+                    if (failure != null) {
+                        ownKey(joined, key).thenAccept(own -> own.ifPresent(this::leave));
+                    }
+                });
         steps.after(
                 joined,
                 response -> {
@@ -91,12 +90,11 @@ final class Contender<R> {
     private CompletableFuture<Optional<KeyValue>> ownKey(
             CompletableFuture<TxnResponse> joined, ByteString key) {
         return joined.thenApply(response -> keyIn(response, 1))
-                .exceptionallyCompose(
-                        failure ->
-                                EtcdException.of(failure).isOutcomeUnknown()
-                                        ? store.txn(readAfterWrites(key))
-                                                .thenApply(response -> keyIn(response, 0))
-                                        : CompletableFuture.completedFuture(Optional.empty()));
+                .exceptionallyCompose(failure ->
+                        EtcdException.of(failure).isOutcomeUnknown()
+                                ? store.txn(readAfterWrites(key))
+                                        .thenApply(response -> keyIn(response, 0))
+                                : CompletableFuture.completedFuture(Optional.empty()));
     }
 
     /**

@@ -59,14 +59,13 @@ final class LeaderSearch {
     private CompletableFuture<Optional<RangeResponse>> headUnlessCompacted(long revision) {
         return store.range(queue.head().setRevision(revision).build())
                 .thenApply(Optional::of)
-                .exceptionally(
-                        failure -> {
-                            EtcdException error = EtcdException.of(failure);
-                            if (error.code() != EtcdException.Code.OUT_OF_RANGE) {
-                                throw error;
-                            }
-                            return Optional.empty();
-                        });
+                .exceptionally(failure -> {
+                    EtcdException error = EtcdException.of(failure);
+                    if (error.code() != EtcdException.Code.OUT_OF_RANGE) {
+                        throw error;
+                    }
+                    return Optional.empty();
+                });
     }
 
     private void onHead(RangeResponse head, long asked) {

@@ -56,25 +56,23 @@ final class Steps<R> {
                                 next.accept(value);
                             }
                         })
-                .whenComplete(
-                        (none, failure) -> {
-                            if (failure != null) {
-                                fail(EtcdException.of(failure));
-                            }
-                        });
+                .whenComplete((none, failure) -> {
+                    if (failure != null) {
+                        fail(EtcdException.of(failure));
+                    }
+                });
     }
 
     /** Like {@link #after}, but repeats the read while the cluster is unavailable. */
     <V> void afterRead(Supplier<CompletableFuture<V>> read, Consumer<V> next) {
         CompletableFuture<V> attempt = read.get();
-        attempt.whenComplete(
-                (value, failure) -> {
-                    if (failure == null || EtcdException.of(failure).code() != Code.UNAVAILABLE) {
-                        after(attempt, next);
-                    } else if (!result.isDone()) {
-                        AFTER_PAUSE.execute(() -> afterRead(read, next));
-                    }
-                });
+        attempt.whenComplete((value, failure) -> {
+            if (failure == null || EtcdException.of(failure).code() != Code.UNAVAILABLE) {
+                after(attempt, next);
+            } else if (!result.isDone()) {
+                AFTER_PAUSE.execute(() -> afterRead(read, next));
+            }
+        });
     }
 
     /**

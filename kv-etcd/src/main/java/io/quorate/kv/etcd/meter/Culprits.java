@@ -49,16 +49,12 @@ public final class Culprits {
                 .filter(Request::comparesRanges)
                 .findFirst()
                 .or(() -> run.stream().reduce((earlier, later) -> later))
-                .flatMap(
-                        request ->
-                                Optional.ofNullable(METHODS.get(request.getClass()))
-                                        .map(
-                                                method ->
-                                                        new Culprit(
-                                                                method,
-                                                                new KeyName(
-                                                                        "",
-                                                                        RequestKeys.first(request)),
-                                                                0)));
+                .flatMap(request ->
+                        Optional.ofNullable(METHODS.get(request.getClass()))
+                                .map(method ->
+                                        new Culprit(
+                                                method,
+                                                new KeyName("", RequestKeys.first(request)),
+                                                0)));
     }
 }

@@ -93,32 +93,27 @@ public final class EtcdMetrics {
     /** The page in the text format of Prometheus. */
     public CompletionStage<String> page() {
         return meter.nodeMetrics()
-                .thenApply(
-                        node -> {
-                            MetricsText page = new MetricsText();
-                            addNode(page, node);
-                            TO_PEERS.forEach(alias -> addPeers(page, node, alias, "To"));
-                            addPeers(page, node, FROM_PEERS, "From");
-                            addStore(page, store.counts());
-                            addSize(page, status.get());
-                            addCalls(
-                                    page,
-                                    methods.stream()
-                                            .filter(method -> method.started() > 0)
-                                            .toList());
-                            return page.toString();
-                        });
+                .thenApply(node -> {
+                    MetricsText page = new MetricsText();
+                    addNode(page, node);
+                    TO_PEERS.forEach(alias -> addPeers(page, node, alias, "To"));
+                    addPeers(page, node, FROM_PEERS, "From");
+                    addStore(page, store.counts());
+                    addSize(page, status.get());
+                    addCalls(
+                            page, methods.stream().filter(method -> method.started() > 0).toList());
+                    return page.toString();
+                });
     }
 
     private static void addNode(MetricsText page, NodeMetrics node) {
         node.value("quorate_leader")
-                .ifPresent(
-                        leader ->
-                                gauge(
-                                        page,
-                                        "etcd_server_has_leader",
-                                        "1 if the node knows a leader.",
-                                        leader > 0 ? 1 : 0));
+                .ifPresent(leader ->
+                        gauge(
+                                page,
+                                "etcd_server_has_leader",
+                                "1 if the node knows a leader.",
+                                leader > 0 ? 1 : 0));
         for (Alias alias : OF_NODE) {
             node.value(alias.own())
                     .ifPresent(
@@ -208,11 +203,10 @@ public final class EtcdMetrics {
         for (MethodMeter method : used) {
             Map<String, String> labels = new TreeMap<>(method.labels());
             method.codes()
-                    .forEach(
-                            (code, count) -> {
-                                labels.put("grpc_code", code);
-                                page.value(labels, count.doubleValue());
-                            });
+                    .forEach((code, count) -> {
+                        labels.put("grpc_code", code);
+                        page.value(labels, count.doubleValue());
+                    });
         }
         page.family(
                 "grpc_server_handling_seconds",

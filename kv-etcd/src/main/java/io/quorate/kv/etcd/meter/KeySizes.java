@@ -57,12 +57,11 @@ public record KeySizes(KvNode node, EtcdStore store) implements StoredKeys {
         List<Entry> entries = part.entries();
         return new Page(
                 entries.stream()
-                        .map(
-                                entry ->
-                                        new Size(
-                                                new KeyName("", entry.key()),
-                                                (long) entry.key().size() + entry.value().size(),
-                                                ""))
+                        .map(entry ->
+                                new Size(
+                                        new KeyName("", entry.key()),
+                                        (long) entry.key().size() + entry.value().size(),
+                                        ""))
                         .toList(),
                 entries.size() < PAGE_KEYS
                         ? part.next()

@@ -128,14 +128,13 @@ final class FileSource implements Source {
     public void addTo(Copy copy, State state) throws InterruptedException {
         Pages<LeaseTimeToLiveResponse> leases = new Pages<>(copy::addLeases);
         Pages<KeyValue> keys = new Pages<>(copy::addKeys);
-        reading(
-                () -> {
-                    snapshot().forEachLease(lease -> leases.add(timeToLive(lease)));
-                    leases.flush();
-                    snapshot().forEachKey(keys::add);
-                    keys.flush();
-                    return copy;
-                });
+        reading(() -> {
+            snapshot().forEachLease(lease -> leases.add(timeToLive(lease)));
+            leases.flush();
+            snapshot().forEachKey(keys::add);
+            keys.flush();
+            return copy;
+        });
     }
 
     /** A file that changes fails {@link #present}. */

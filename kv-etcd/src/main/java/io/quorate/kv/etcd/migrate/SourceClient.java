@@ -79,15 +79,14 @@ final class SourceClient implements AutoCloseable {
         for (String url : source.address().split(",", -1)) {
             members.put(address(url.strip()), credentials(url.strip()));
         }
-        members.forEach(
-                (address, credentials) ->
-                        endpoints.add(
-                                new Endpoint(
-                                        address,
-                                        Grpc.newChannelBuilderForAddress(
-                                                        address.host(), address.port(), credentials)
-                                                .maxInboundMessageSize(REPLY_BYTES_MAX)
-                                                .build())));
+        members.forEach((address, credentials) ->
+                endpoints.add(
+                        new Endpoint(
+                                address,
+                                Grpc.newChannelBuilderForAddress(
+                                                address.host(), address.port(), credentials)
+                                        .maxInboundMessageSize(REPLY_BYTES_MAX)
+                                        .build())));
     }
 
     private static HostPort address(String url) {

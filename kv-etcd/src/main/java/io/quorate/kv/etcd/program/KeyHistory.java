@@ -90,10 +90,8 @@ final class KeyHistory {
         EventRow event =
                 EventRow.decode(
                         events.get(place.rowKey())
-                                .orElseThrow(
-                                        () ->
-                                                Invariant.violation(
-                                                        "the event at " + place + " is gone")));
+                                .orElseThrow(() ->
+                                        Invariant.violation("the event at " + place + " is gone")));
         Entry entry = event.entry();
         Invariant.check(
                 entry.version() == row.version() && entry.value().size() == row.valueBytes(),

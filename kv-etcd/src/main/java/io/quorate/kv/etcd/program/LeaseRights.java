@@ -62,11 +62,8 @@ final class LeaseRights {
     /** An empty lease without an owner is not listed, so only those who are told its id use it. */
     boolean maySee(long id) {
         return hasOnlyOwnKeys(id)
-                .orElseGet(
-                        () ->
-                                table.find(id)
-                                        .filter(lease -> lease.owner().equals(user))
-                                        .isPresent());
+                .orElseGet(() ->
+                        table.find(id).filter(lease -> lease.owner().equals(user)).isPresent());
     }
 
     /** Empty if the lease has no keys. It reads one key for each range that has some. */

@@ -54,14 +54,13 @@ final class LeaseTable {
     Optional<Lease> find(long id) {
         return meta.get(prefix(LEASES, id).finish())
                 .map(Decoder::new)
-                .map(
-                        in ->
-                                new Lease(
-                                        id,
-                                        in.number(),
-                                        in.number(),
-                                        in.number(),
-                                        in.hasMore() ? in.bytes() : Bytes.EMPTY));
+                .map(in ->
+                        new Lease(
+                                id,
+                                in.number(),
+                                in.number(),
+                                in.number(),
+                                in.hasMore() ? in.bytes() : Bytes.EMPTY));
     }
 
     void add(long id, long seconds, long deadlineMillis, Bytes owner) {

@@ -163,12 +163,11 @@ final class Leases {
         List<Bytes> keys = new ArrayList<>();
         List<Bytes> next = new ArrayList<>(1);
         request.firstKey()
-                .ifPresent(
-                        first ->
-                                table.visitKeys(
-                                        lease.id(),
-                                        first,
-                                        key -> take(key.size()) ? keys.add(key) : !next.add(key)));
+                .ifPresent(first ->
+                        table.visitKeys(
+                                lease.id(),
+                                first,
+                                key -> take(key.size()) ? keys.add(key) : !next.add(key)));
         long secondsLeft = Math.max(0, deadlineOf(lease) - context.timeMillis()) / 1_000;
         return new Result.Lease(
                 lease.id(),

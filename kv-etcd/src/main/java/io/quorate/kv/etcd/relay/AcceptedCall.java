@@ -63,13 +63,11 @@ final class AcceptedCall extends CallEnd implements Call {
             case OPEN -> open(frame);
             case GET ->
                     replica.page(frame.body().toUtf8(), caller)
-                            .whenComplete(
-                                    (page, failure) ->
-                                            finish(
-                                                    failure == null
-                                                            ? CallFrame.of(page)
-                                                            : CallFrame.of(
-                                                                    EtcdException.of(failure))));
+                            .whenComplete((page, failure) ->
+                                    finish(
+                                            failure == null
+                                                    ? CallFrame.of(page)
+                                                    : CallFrame.of(EtcdException.of(failure))));
             case REQUEST -> onRequest(frame);
             case LAST_REQUEST -> listener.onLastRequest();
             default -> throw frame.unexpected();
@@ -116,14 +114,13 @@ final class AcceptedCall extends CallEnd implements Call {
             listener.onRequest(request);
             return;
         }
-        prepared.whenComplete(
-                (done, failure) -> {
-                    if (failure == null) {
-                        later(() -> listener.onRequest(request));
-                    } else {
-                        fail(EtcdException.of(failure));
-                    }
-                });
+        prepared.whenComplete((done, failure) -> {
+            if (failure == null) {
+                later(() -> listener.onRequest(request));
+            } else {
+                fail(EtcdException.of(failure));
+            }
+        });
     }
 
     private void refuse(EtcdException error) {
@@ -193,15 +190,14 @@ final class AcceptedCall extends CallEnd implements Call {
         }
         OutgoingReply outgoing = new OutgoingReply(reply, spooled);
         unsentBytes.addAndGet(weight(outgoing));
-        loop.execute(
-                () -> {
-                    if (hasEnded()) {
-                        spooled.close();
-                    } else {
-                        outbox.add(outgoing);
-                        onRoom();
-                    }
-                });
+        loop.execute(() -> {
+            if (hasEnded()) {
+                spooled.close();
+            } else {
+                outbox.add(outgoing);
+                onRoom();
+            }
+        });
         return true;
     }
 
@@ -221,11 +217,10 @@ final class AcceptedCall extends CallEnd implements Call {
     }
 
     private void finish(CallFrame frame) {
-        later(
-                () -> {
-                    last = frame;
-                    onRoom();
-                });
+        later(() -> {
+            last = frame;
+            onRoom();
+        });
     }
 
     @Override

@@ -114,11 +114,10 @@ abstract class CallEnd implements Tunnel.Listener {
         if (waitingBytes.addAndGet(message.size()) > WAITING_BYTES_MAX) {
             tunnel.setReading(false);
         }
-        later(
-                () -> {
-                    inbox.add(message);
-                    handleInbox();
-                });
+        later(() -> {
+            inbox.add(message);
+            handleInbox();
+        });
     }
 
     @Override
@@ -134,11 +133,10 @@ abstract class CallEnd implements Tunnel.Listener {
     @Override
     public final void onFailure(KvFailure failure) {
         isLost = true;
-        later(
-                () -> {
-                    loss = failure;
-                    handleInbox();
-                });
+        later(() -> {
+            loss = failure;
+            handleInbox();
+        });
     }
 
     final void handleInbox() {

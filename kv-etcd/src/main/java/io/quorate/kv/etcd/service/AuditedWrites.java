@@ -36,28 +36,26 @@ record AuditedWrites(EtcdStore store) {
         CompletableFuture<DeleteRangeResponse> reply = store.deleteRange(request, guard, spooled);
         return request.getRangeEnd().isEmpty()
                 ? reply
-                : reply.whenComplete(
-                        (done, failure) ->
-                                record(
-                                        guard,
-                                        List.of(request),
-                                        failure == null ? done.getDeleted() : 0,
-                                        failure));
+                : reply.whenComplete((done, failure) ->
+                        record(
+                                guard,
+                                List.of(request),
+                                failure == null ? done.getDeleted() : 0,
+                                failure));
     }
 
     CompletableFuture<TxnResponse> txn(TxnRequest request, CallGuard guard, SpooledReply spooled) {
         return store.txn(request, guard, spooled)
-                .whenComplete(
-                        (done, failure) -> {
-                            if (failure != null) {
-                                record(guard, possibleDeletions(request).toList(), 0, failure);
-                            } else {
-                                long keys = deletedBy(done);
-                                if (keys > 0) {
-                                    record(guard, deletions(request, done).toList(), keys, null);
-                                }
-                            }
-                        });
+                .whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        record(guard, possibleDeletions(request).toList(), 0, failure);
+                    } else {
+                        long keys = deletedBy(done);
+                        if (keys > 0) {
+                            record(guard, deletions(request, done).toList(), keys, null);
+                        }
+                    }
+                });
     }
 
     private static long deletedBy(TxnResponse response) {
@@ -78,22 +76,20 @@ record AuditedWrites(EtcdStore store) {
                 response.getSucceeded() ? request.getSuccessList() : request.getFailureList();
         return IntStream.range(0, branch.size())
                 .boxed()
-                .flatMap(
-                        i ->
-                                branch.get(i).hasRequestTxn()
-                                        ? deletions(
-                                                branch.get(i).getRequestTxn(),
-                                                response.getResponses(i).getResponseTxn())
-                                        : deletionIn(branch.get(i)));
+                .flatMap(i ->
+                        branch.get(i).hasRequestTxn()
+                                ? deletions(
+                                        branch.get(i).getRequestTxn(),
+                                        response.getResponses(i).getResponseTxn())
+                                : deletionIn(branch.get(i)));
     }
 
     private static Stream<DeleteRangeRequest> possibleDeletions(TxnRequest request) {
         return Stream.concat(request.getSuccessList().stream(), request.getFailureList().stream())
-                .flatMap(
-                        op ->
-                                op.hasRequestTxn()
-                                        ? possibleDeletions(op.getRequestTxn())
-                                        : deletionIn(op));
+                .flatMap(op ->
+                        op.hasRequestTxn()
+                                ? possibleDeletions(op.getRequestTxn())
+                                : deletionIn(op));
     }
 
     private static Stream<DeleteRangeRequest> deletionIn(RequestOp op) {
@@ -136,30 +132,28 @@ record AuditedWrites(EtcdStore store) {
 
     CompletableFuture<LeaseRevokeResponse> revoke(LeaseRevokeRequest request, CallGuard guard) {
         return store.leaseRevoke(request, guard)
-                .whenComplete(
-                        (done, failure) -> {
-                            OptionalLong keys =
-                                    failure == null ? guard.revokedKeys() : OptionalLong.empty();
-                            if (failure == null
-                                    ? keys.orElse(Long.MAX_VALUE) >= AuditLog.LARGE_DELETION_KEYS
-                                    : EtcdException.of(failure).isOutcomeUnknown()) {
-                                guard.record(
-                                        AuditEvent.Kind.DELETION,
-                                        "lease " + Long.toHexString(request.getID()),
-                                        keys,
-                                        failure);
-                            }
-                        });
+                .whenComplete((done, failure) -> {
+                    OptionalLong keys =
+                            failure == null ? guard.revokedKeys() : OptionalLong.empty();
+                    if (failure == null
+                            ? keys.orElse(Long.MAX_VALUE) >= AuditLog.LARGE_DELETION_KEYS
+                            : EtcdException.of(failure).isOutcomeUnknown()) {
+                        guard.record(
+                                AuditEvent.Kind.DELETION,
+                                "lease " + Long.toHexString(request.getID()),
+                                keys,
+                                failure);
+                    }
+                });
     }
 
     CompletableFuture<CompactionResponse> compact(CompactionRequest request, CallGuard guard) {
         return store.compact(request, guard)
-                .whenComplete(
-                        (done, failure) ->
-                                guard.record(
-                                        AuditEvent.Kind.FLUSH,
-                                        "the history before revision " + request.getRevision(),
-                                        OptionalLong.empty(),
-                                        failure));
+                .whenComplete((done, failure) ->
+                        guard.record(
+                                AuditEvent.Kind.FLUSH,
+                                "the history before revision " + request.getRevision(),
+                                OptionalLong.empty(),
+                                failure));
     }
 }

@@ -202,10 +202,9 @@ final class AuthMethods {
     private boolean hasRole(Rights rights, String role) {
         return rights.isStored()
                 && control.users().getUsersList().stream()
-                        .anyMatch(
-                                user ->
-                                        user.getName().equals(rights.user())
-                                                && user.getPoliciesList().contains(role));
+                        .anyMatch(user ->
+                                user.getName().equals(rights.user())
+                                        && user.getPoliciesList().contains(role));
     }
 
     /** The rule is for users without the role admin. */
@@ -228,19 +227,18 @@ final class AuthMethods {
                 (request, guard) ->
                         control.changeUsers(guard.requester(), users -> edit.accept(users, request))
                                 .toCompletableFuture()
-                                .handle(
-                                        (changed, failure) -> {
-                                            if (failure != null) {
-                                                throw error(
-                                                        failure,
-                                                        KvErrorCode.INVALID_OPERATION,
-                                                        why ->
-                                                                EtcdException.ofServer(
-                                                                        Code.INVALID_ARGUMENT,
-                                                                        why.getMessage()));
-                                            }
-                                            return withHeader(reply.toBuilder());
-                                        }));
+                                .handle((changed, failure) -> {
+                                    if (failure != null) {
+                                        throw error(
+                                                failure,
+                                                KvErrorCode.INVALID_OPERATION,
+                                                why ->
+                                                        EtcdException.ofServer(
+                                                                Code.INVALID_ARGUMENT,
+                                                                why.getMessage()));
+                                    }
+                                    return withHeader(reply.toBuilder());
+                                }));
     }
 
     /** A node's failure with the given code is the client's mistake. */
@@ -299,14 +297,12 @@ final class AuthMethods {
                         request.getName(),
                         Bytes.utf8(request.getPassword()))
                 .toCompletableFuture()
-                .handle(
-                        (token, failure) -> {
-                            if (failure != null) {
-                                throw loginError(KvFailure.of(failure).detail());
-                            }
-                            return withHeader(
-                                    AuthenticateResponse.newBuilder().setToken(token.secret()));
-                        });
+                .handle((token, failure) -> {
+                    if (failure != null) {
+                        throw loginError(KvFailure.of(failure).detail());
+                    }
+                    return withHeader(AuthenticateResponse.newBuilder().setToken(token.secret()));
+                });
     }
 
     /** Clients repeat a login only after UNAVAILABLE. */

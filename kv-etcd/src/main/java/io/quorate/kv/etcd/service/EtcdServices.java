@@ -172,13 +172,12 @@ public final class EtcdServices implements Destination {
 
     private void addLocks(ApiMethods table, Locks locks) {
         table.add("Lock/Lock", LockRequest.getDefaultInstance(), "lock/lock")
-                .waits(
-                        (call, guard) ->
-                                new WaitingCall(
-                                        call,
-                                        guard,
-                                        longCalls,
-                                        request -> locks.lock((LockRequest) request, guard)));
+                .waits((call, guard) ->
+                        new WaitingCall(
+                                call,
+                                guard,
+                                longCalls,
+                                request -> locks.lock((LockRequest) request, guard)));
         table.add("Lock/Unlock", UnlockRequest.getDefaultInstance(), "lock/unlock")
                 .serves(
                         (rights, request) ->
@@ -189,15 +188,12 @@ public final class EtcdServices implements Destination {
 
     private void addElections(ApiMethods table, Elections elections) {
         table.add("Election/Campaign", CampaignRequest.getDefaultInstance(), "election/campaign")
-                .waits(
-                        (call, guard) ->
-                                new WaitingCall(
-                                        call,
-                                        guard,
-                                        longCalls,
-                                        request ->
-                                                elections.campaign(
-                                                        (CampaignRequest) request, guard)));
+                .waits((call, guard) ->
+                        new WaitingCall(
+                                call,
+                                guard,
+                                longCalls,
+                                request -> elections.campaign((CampaignRequest) request, guard)));
         table.add("Election/Proclaim", ProclaimRequest.getDefaultInstance(), "election/proclaim")
                 .serves(
                         (rights, request) -> lackFor(rights, request.getLeader()),

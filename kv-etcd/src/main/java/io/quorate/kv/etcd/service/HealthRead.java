@@ -40,9 +40,8 @@ record HealthRead(KvNode node, EtcdStore store) {
             return node.writeObstacle().thenCompose(this::deny);
         }
         return node.writeObstacle()
-                .thenCompose(
-                        obstacle ->
-                                obstacle.isEmpty() ? readOwnState() : unlessStored(obstacle.get()));
+                .thenCompose(obstacle ->
+                        obstacle.isEmpty() ? readOwnState() : unlessStored(obstacle.get()));
     }
 
     /**
@@ -59,10 +58,8 @@ record HealthRead(KvNode node, EtcdStore store) {
         return obstacle.isPresent()
                 ? CompletableFuture.failedFuture(error(obstacle.get()))
                 : readOwnState()
-                        .thenCompose(
-                                read ->
-                                        CompletableFuture.failedFuture(
-                                                EtcdException.permissionDenied()));
+                        .thenCompose(read ->
+                                CompletableFuture.failedFuture(EtcdException.permissionDenied()));
     }
 
     /** After UNAVAILABLE, the client would retry until its deadline, and show no reason. */
@@ -72,12 +69,11 @@ record HealthRead(KvNode node, EtcdStore store) {
 
     private CompletableFuture<RangeResponse> unlessStored(WriteObstacle obstacle) {
         return store.range(CHECK)
-                .handle(
-                        (response, failure) -> {
-                            if (failure == null && response.getCount() > 0) {
-                                return response;
-                            }
-                            throw error(obstacle);
-                        });
+                .handle((response, failure) -> {
+                    if (failure == null && response.getCount() > 0) {
+                        return response;
+                    }
+                    throw error(obstacle);
+                });
     }
 }

@@ -57,12 +57,11 @@ final class KeepAliveCall extends LongCall {
         passed =
                 passed.thenCompose(earlier -> access().catchUp(true))
                         .thenRun(() -> renew((LeaseKeepAliveRequest) request))
-                        .whenComplete(
-                                (none, failure) -> {
-                                    if (failure != null) {
-                                        fail(EtcdException.of(failure));
-                                    }
-                                });
+                        .whenComplete((none, failure) -> {
+                            if (failure != null) {
+                                fail(EtcdException.of(failure));
+                            }
+                        });
     }
 
     private void renew(LeaseKeepAliveRequest request) {

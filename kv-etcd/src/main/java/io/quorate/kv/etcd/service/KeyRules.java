@@ -124,15 +124,12 @@ final class KeyRules {
     private static Stream<Grant> grantsOf(String name, UserTable table) {
         UserEditor users = new UserEditor(table);
         return users.user(name).stream()
-                .flatMap(
-                        user ->
-                                Stream.concat(
-                                        user.getGrantsList().stream(),
-                                        user.getPoliciesList().stream()
-                                                .flatMap(policy -> users.policy(policy).stream())
-                                                .flatMap(
-                                                        policy ->
-                                                                policy.getGrantsList().stream())));
+                .flatMap(user ->
+                        Stream.concat(
+                                user.getGrantsList().stream(),
+                                user.getPoliciesList().stream()
+                                        .flatMap(policy -> users.policy(policy).stream())
+                                        .flatMap(policy -> policy.getGrantsList().stream())));
     }
 
     private static boolean isForCompaction(Grant grant) {

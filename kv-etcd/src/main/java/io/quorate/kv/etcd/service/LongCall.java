@@ -119,14 +119,13 @@ abstract class LongCall implements CallListener {
             step.cancel(false);
         }
         step.whenComplete(
-                UnexpectedFailures.reporting(
-                        (value, failure) -> {
-                            if (failure == null) {
-                                next.accept(value);
-                            } else {
-                                fail(EtcdException.of(failure));
-                            }
-                        }));
+                UnexpectedFailures.reporting((value, failure) -> {
+                    if (failure == null) {
+                        next.accept(value);
+                    } else {
+                        fail(EtcdException.of(failure));
+                    }
+                }));
     }
 
     final void complete() {

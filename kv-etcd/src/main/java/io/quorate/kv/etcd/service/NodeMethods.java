@@ -148,13 +148,12 @@ final class NodeMethods {
         }
         return status.getFrontEndsList().stream()
                 .filter(port -> port.getProtocol().equals(EtcdServices.PROTOCOL))
-                .map(
-                        port ->
-                                MemberStatus.newBuilder()
-                                        .setNode(status.getNode())
-                                        .setVotes(true)
-                                        .setClientAddress(port.getAddress())
-                                        .build())
+                .map(port ->
+                        MemberStatus.newBuilder()
+                                .setNode(status.getNode())
+                                .setVotes(true)
+                                .setClientAddress(port.getAddress())
+                                .build())
                 .toList();
     }
 
@@ -174,10 +173,9 @@ final class NodeMethods {
                         .setRaftAppliedIndex(status.getApplied())
                         .setIsLearner(
                                 status.getMembersList().stream()
-                                        .anyMatch(
-                                                member ->
-                                                        member.getNode() == status.getNode()
-                                                                && !member.getVotes()));
+                                        .anyMatch(member ->
+                                                member.getNode() == status.getNode()
+                                                        && !member.getVotes()));
         if (status.getLeader() == 0) {
             response.addErrors(EtcdException.noLeader().getMessage());
         }

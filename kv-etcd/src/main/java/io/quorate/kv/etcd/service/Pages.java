@@ -95,12 +95,10 @@ public final class Pages {
 
     private CompletableFuture<Check> ready() {
         return node.settledServingState()
-                .thenCompose(
-                        state ->
-                                state.isServing()
-                                        ? node.writeObstacle().thenApply(Check::of)
-                                        : CompletableFuture.completedFuture(
-                                                Check.of(state, false)));
+                .thenCompose(state ->
+                        state.isServing()
+                                ? node.writeObstacle().thenApply(Check::of)
+                                : CompletableFuture.completedFuture(Check.of(state, false)));
     }
 
     private static Page health(Check check) {

@@ -55,14 +55,13 @@ final class UnaryCall<Q extends Message> implements CallListener {
                         ? serve(request)
                         : serveAfterCatchingUp(request, route);
         result.whenComplete(
-                UnexpectedFailures.reporting(
-                        (reply, failure) -> {
-                            if (failure == null) {
-                                reply(reply, route);
-                            } else {
-                                call.fail(EtcdException.of(failure));
-                            }
-                        }));
+                UnexpectedFailures.reporting((reply, failure) -> {
+                    if (failure == null) {
+                        reply(reply, route);
+                    } else {
+                        call.fail(EtcdException.of(failure));
+                    }
+                }));
     }
 
     private Optional<EtcdException> refusal(Q request) {
@@ -95,16 +94,12 @@ final class UnaryCall<Q extends Message> implements CallListener {
         if (route != Route.STALE_READ) {
             return result;
         }
-        return result.thenCompose(
-                reply ->
-                        access.catchUp(false)
-                                .thenCompose(
-                                        current ->
-                                                refusal(request)
-                                                        .map(
-                                                                CompletableFuture
-                                                                        ::<Message>failedFuture)
-                                                        .orElse(result)));
+        return result.thenCompose(reply ->
+                access.catchUp(false)
+                        .thenCompose(current ->
+                                refusal(request)
+                                        .map(CompletableFuture::<Message>failedFuture)
+                                        .orElse(result)));
     }
 
     private void reply(Message reply, Route route) {

@@ -87,10 +87,8 @@ final class BoltReader {
 
     private static Meta metaAt(FileChannel file, long position) throws IOException {
         return Meta.decode(read(file, position, Meta.BYTES))
-                .filter(
-                        meta ->
-                                meta.pageBytes() >= PAGE_BYTES_MIN
-                                        && meta.pageBytes() <= PAGE_BYTES_MAX)
+                .filter(meta ->
+                        meta.pageBytes() >= PAGE_BYTES_MIN && meta.pageBytes() <= PAGE_BYTES_MAX)
                 .orElseThrow(() -> damaged("its header at byte " + position + " is invalid"));
     }
 
@@ -110,16 +108,12 @@ final class BoltReader {
             return;
         }
         Walk walk =
-                new Walk(
-                        (key, isBucket, value) -> {
-                            if (isBucket || value.bytes() > VALUE_BYTES_MAX) {
-                                throw damaged(
-                                        "the value at byte "
-                                                + value.start()
-                                                + " is none of etcd's");
-                            }
-                            visitor.visit(key, bytesOf(value));
-                        });
+                new Walk((key, isBucket, value) -> {
+                    if (isBucket || value.bytes() > VALUE_BYTES_MAX) {
+                        throw damaged("the value at byte " + value.start() + " is none of etcd's");
+                    }
+                    visitor.visit(key, bytesOf(value));
+                });
         long root = read(file, stored.start(), Long.BYTES).getLong(0);
         if (root != 0) {
             walk.page(root, 0);

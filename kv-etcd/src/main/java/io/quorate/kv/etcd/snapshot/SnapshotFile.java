@@ -144,19 +144,18 @@ public final class SnapshotFile {
 
     private void findPresent(long share, long shares) throws IOException {
         Map<Bytes, Integer> lastPuts = new HashMap<>();
-        forEachEvent(
-                (index, key, value) -> {
-                    byte[] name = value.getKey().toByteArray();
-                    if (Math.floorMod(Hashing.murmur3_32_fixed().hashBytes(name).asInt(), shares)
-                            != share) {
-                        return;
-                    }
-                    if (key.isDeletion()) {
-                        lastPuts.remove(Bytes.wrap(name));
-                    } else {
-                        lastPuts.put(Bytes.wrap(name), index);
-                    }
-                });
+        forEachEvent((index, key, value) -> {
+            byte[] name = value.getKey().toByteArray();
+            if (Math.floorMod(Hashing.murmur3_32_fixed().hashBytes(name).asInt(), shares)
+                    != share) {
+                return;
+            }
+            if (key.isDeletion()) {
+                lastPuts.remove(Bytes.wrap(name));
+            } else {
+                lastPuts.put(Bytes.wrap(name), index);
+            }
+        });
         lastPuts.values().forEach(present::set);
     }
 
@@ -234,12 +233,11 @@ public final class SnapshotFile {
 
     /** Visits the keys that exist at the {@link #revision}, in the order of their last changes. */
     public void forEachKey(Consumer<KeyValue> visitor) throws IOException {
-        forEachEvent(
-                (index, key, value) -> {
-                    if (present.get(index)) {
-                        visitor.accept(value);
-                    }
-                });
+        forEachEvent((index, key, value) -> {
+            if (present.get(index)) {
+                visitor.accept(value);
+            }
+        });
     }
 
     public void forEachLease(Consumer<LeaseRecord> visitor) throws IOException {

@@ -88,15 +88,12 @@ final class KvCalls {
             Function<Result, CompletableFuture<R>> rest,
             int attempts) {
         return first.get()
-                .thenCompose(
-                        result ->
-                                rest.apply(result)
-                                        .exceptionallyCompose(
-                                                failure ->
-                                                        isOvertaken(failure) && attempts > 1
-                                                                ? read(first, rest, attempts - 1)
-                                                                : CompletableFuture.failedFuture(
-                                                                        failure)));
+                .thenCompose(result ->
+                        rest.apply(result)
+                                .exceptionallyCompose(failure ->
+                                        isOvertaken(failure) && attempts > 1
+                                                ? read(first, rest, attempts - 1)
+                                                : CompletableFuture.failedFuture(failure)));
     }
 
     /**
@@ -115,46 +112,37 @@ final class KvCalls {
         if (response.isDone() && !response.isCompletedExceptionally()) {
             return response;
         }
-        return response.exceptionallyCompose(
-                failure ->
-                        CompletableFuture.failedFuture(
-                                EtcdException.ofServer(
-                                                EtcdException.Code.UNKNOWN,
-                                                "the request has taken effect, but its reply cannot be read ("
-                                                        + EtcdException.of(failure).getMessage()
-                                                        + ")")
-                                        .withUnknownOutcome()));
+        return response.exceptionallyCompose(failure ->
+                CompletableFuture.failedFuture(
+                        EtcdException.ofServer(
+                                        EtcdException.Code.UNKNOWN,
+                                        "the request has taken effect, but its reply cannot be read ("
+                                                + EtcdException.of(failure).getMessage()
+                                                + ")")
+                                .withUnknownOutcome()));
     }
 
     CompletableFuture<PutResponse> put(PutRequest request, Sender sender, SpooledReply spooled) {
         Request.Put put = KvRequests.of(request);
         return routes.write(put, sender)
-                .thenCompose(
-                        result -> {
-                            Result.Stored stored =
-                                    Errors.unlessRefused(result, Result.Stored.class);
-                            return ofWrite(
-                                    respond(spooled, responses -> responses.of(put, stored)));
-                        });
+                .thenCompose(result -> {
+                    Result.Stored stored = Errors.unlessRefused(result, Result.Stored.class);
+                    return ofWrite(respond(spooled, responses -> responses.of(put, stored)));
+                });
     }
 
     CompletableFuture<DeleteRangeResponse> deleteRange(
             DeleteRangeRequest request, Sender sender, SpooledReply spooled) {
         Request.Delete delete = KvRequests.of(request);
         return routes.write(delete, sender)
-                .thenCompose(
-                        result -> {
-                            Result.Deleted deleted =
-                                    Errors.unlessRefused(result, Result.Deleted.class);
-                            CompletableFuture<DeleteRangeResponse> response =
-                                    ofWrite(
-                                            respond(
-                                                    spooled,
-                                                    responses -> responses.of(delete, deleted)));
-                            return deleted.isFinished()
-                                    ? response
-                                    : routes.awaitDeletion().thenCompose(done -> response);
-                        });
+                .thenCompose(result -> {
+                    Result.Deleted deleted = Errors.unlessRefused(result, Result.Deleted.class);
+                    CompletableFuture<DeleteRangeResponse> response =
+                            ofWrite(respond(spooled, responses -> responses.of(delete, deleted)));
+                    return deleted.isFinished()
+                            ? response
+                            : routes.awaitDeletion().thenCompose(done -> response);
+                });
     }
 
     CompletableFuture<TxnResponse> txn(TxnRequest request, Sender sender, SpooledReply spooled) {
@@ -166,16 +154,11 @@ final class KvCalls {
                 };
         if (!KvRequests.isReadOnly(request)) {
             return routes.write(txn, sender)
-                    .thenCompose(
-                            result ->
-                                    isFinished(result)
-                                            ? ofWrite(respond.apply(result))
-                                            : routes.awaitDeletion()
-                                                    .thenCompose(
-                                                            done ->
-                                                                    ofWrite(
-                                                                            respond.apply(
-                                                                                    result))));
+                    .thenCompose(result ->
+                            isFinished(result)
+                                    ? ofWrite(respond.apply(result))
+                                    : routes.awaitDeletion()
+                                            .thenCompose(done -> ofWrite(respond.apply(result))));
         }
         boolean isSerializable = KvRequests.isSerializable(request);
         return read(
@@ -194,35 +177,31 @@ final class KvCalls {
 
     CompletableFuture<CompactionResponse> compact(CompactionRequest request, Sender sender) {
         return routes.write(new Request.Compact(request.getRevision()), sender)
-                .thenCompose(
-                        result -> {
-                            long revision =
-                                    Errors.unlessRefused(result, Result.Done.class).revision();
-                            CompletableFuture<CompactionResponse> response =
-                                    new CompletableFuture<>();
-                            awaitSweep(
-                                    request.getPhysical() ? request.getRevision() : 0,
-                                    () ->
-                                            response.complete(
-                                                    CompactionResponse.newBuilder()
-                                                            .setHeader(revisions.header(revision))
-                                                            .build()));
-                            return response;
-                        });
+                .thenCompose(result -> {
+                    long revision = Errors.unlessRefused(result, Result.Done.class).revision();
+                    CompletableFuture<CompactionResponse> response = new CompletableFuture<>();
+                    awaitSweep(
+                            request.getPhysical() ? request.getRevision() : 0,
+                            () ->
+                                    response.complete(
+                                            CompactionResponse.newBuilder()
+                                                    .setHeader(revisions.header(revision))
+                                                    .build()));
+                    return response;
+                });
     }
 
     CompletableFuture<Void> defragment(Sender sender, BooleanSupplier lacksSpace) {
         return routes.write(new Request.Defragment(), sender)
                 .exceptionally(this::ignoreIfUnsupported)
-                .thenCompose(
-                        result -> {
-                            Errors.unlessRefused(result, Result.Done.class);
-                            CompletableFuture<Void> done = new CompletableFuture<>();
-                            awaitSweep(
-                                    revisions.compacted(),
-                                    () -> awaitSpace(lacksSpace, SPACE_WAIT_MILLIS_MAX, done));
-                            return done;
-                        });
+                .thenCompose(result -> {
+                    Errors.unlessRefused(result, Result.Done.class);
+                    CompletableFuture<Void> done = new CompletableFuture<>();
+                    awaitSweep(
+                            revisions.compacted(),
+                            () -> awaitSpace(lacksSpace, SPACE_WAIT_MILLIS_MAX, done));
+                    return done;
+                });
     }
 
     /** Until all members have the request, it is invalid, and there is only the sweep to await. */
@@ -263,12 +242,11 @@ final class KvCalls {
                 result -> {
                     Result.Part first = Errors.unlessRefused(result, Result.Part.class);
                     return reads.hash(all, first)
-                            .thenApply(
-                                    hash ->
-                                            new StoreHash(
-                                                    hash,
-                                                    first.place().lastRevision(),
-                                                    revisions.compacted()));
+                            .thenApply(hash ->
+                                    new StoreHash(
+                                            hash,
+                                            first.place().lastRevision(),
+                                            revisions.compacted()));
                 },
                 READ_ATTEMPTS);
     }

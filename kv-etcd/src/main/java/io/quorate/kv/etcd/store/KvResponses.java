@@ -30,16 +30,15 @@ final class KvResponses {
 
     CompletableFuture<RangeResponse> of(Request.Range range, Result.Part first) {
         return reads.complete(range.selection(), first, memory, RangeResponse.KVS_FIELD_NUMBER)
-                .thenApply(
-                        listing -> {
-                            RangeResponse.Builder response =
-                                    RangeResponse.newBuilder()
-                                            .setHeader(revisions.header(first.revision()))
-                                            .setCount(listing.count())
-                                            .setMore(listing.hasMore());
-                            listing.keyValues().addTo(response, response::addAllKvs);
-                            return response.build();
-                        });
+                .thenApply(listing -> {
+                    RangeResponse.Builder response =
+                            RangeResponse.newBuilder()
+                                    .setHeader(revisions.header(first.revision()))
+                                    .setCount(listing.count())
+                                    .setMore(listing.hasMore());
+                    listing.keyValues().addTo(response, response::addAllKvs);
+                    return response.build();
+                });
     }
 
     CompletableFuture<PutResponse> of(Request.Put put, Result.Stored stored) {
@@ -53,14 +52,11 @@ final class KvResponses {
                         stored.previous().get(),
                         memory,
                         PutResponse.PREV_KV_FIELD_NUMBER)
-                .thenApply(
-                        previous -> {
-                            previous.keyValues()
-                                    .addTo(
-                                            response,
-                                            atMostOne -> atMostOne.forEach(response::setPrevKv));
-                            return response.build();
-                        });
+                .thenApply(previous -> {
+                    previous.keyValues()
+                            .addTo(response, atMostOne -> atMostOne.forEach(response::setPrevKv));
+                    return response.build();
+                });
     }
 
     CompletableFuture<DeleteRangeResponse> of(Request.Delete delete, Result.Deleted deleted) {
@@ -72,19 +68,16 @@ final class KvResponses {
                         before,
                         memory,
                         DeleteRangeResponse.PREV_KVS_FIELD_NUMBER)
-                .thenApply(
-                        listing -> {
-                            long revision =
-                                    listing.count() > 0
-                                            ? before.place().revision()
-                                            : before.revision();
-                            DeleteRangeResponse.Builder response =
-                                    DeleteRangeResponse.newBuilder()
-                                            .setHeader(revisions.header(revision))
-                                            .setDeleted(listing.count());
-                            listing.keyValues().addTo(response, response::addAllPrevKvs);
-                            return response.build();
-                        });
+                .thenApply(listing -> {
+                    long revision =
+                            listing.count() > 0 ? before.place().revision() : before.revision();
+                    DeleteRangeResponse.Builder response =
+                            DeleteRangeResponse.newBuilder()
+                                    .setHeader(revisions.header(revision))
+                                    .setDeleted(listing.count());
+                    listing.keyValues().addTo(response, response::addAllPrevKvs);
+                    return response.build();
+                });
     }
 
     /**

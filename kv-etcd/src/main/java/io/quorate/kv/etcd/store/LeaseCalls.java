@@ -37,23 +37,21 @@ final class LeaseCalls {
     CompletableFuture<LeaseGrantResponse> grant(LeaseGrantRequest request, Sender sender) {
         return routes.write(new Request.Grant(request.getID(), request.getTTL()), sender)
                 .thenApply(result -> Errors.unlessRefused(result, Result.Lease.class))
-                .thenApply(
-                        lease ->
-                                LeaseGrantResponse.newBuilder()
-                                        .setHeader(revisions.header())
-                                        .setID(lease.id())
-                                        .setTTL(lease.seconds())
-                                        .build());
+                .thenApply(lease ->
+                        LeaseGrantResponse.newBuilder()
+                                .setHeader(revisions.header())
+                                .setID(lease.id())
+                                .setTTL(lease.seconds())
+                                .build());
     }
 
     CompletableFuture<LeaseRevokeResponse> revoke(LeaseRevokeRequest request, Sender sender) {
         return routes.write(new Request.Revoke(request.getID()), sender)
                 .thenCompose(result -> finishRevocation(result, sender))
-                .thenApply(
-                        revision ->
-                                LeaseRevokeResponse.newBuilder()
-                                        .setHeader(revisions.header(revision))
-                                        .build());
+                .thenApply(revision ->
+                        LeaseRevokeResponse.newBuilder()
+                                .setHeader(revisions.header(revision))
+                                .build());
     }
 
     /** Completes with the store's revision once all keys are deleted. */
@@ -71,17 +69,15 @@ final class LeaseCalls {
             return CompletableFuture.completedFuture(revoked.revision());
         }
         return awaitDeletion()
-                .thenCompose(
-                        revision ->
-                                countEvents(Place.after(revoked.revision()), 0)
-                                        .handle(
-                                                (keys, failure) -> {
-                                                    sender.onRevoked(
-                                                            failure == null
-                                                                    ? OptionalLong.of(keys)
-                                                                    : OptionalLong.empty());
-                                                    return revision;
-                                                }));
+                .thenCompose(revision ->
+                        countEvents(Place.after(revoked.revision()), 0)
+                                .handle((keys, failure) -> {
+                                    sender.onRevoked(
+                                            failure == null
+                                                    ? OptionalLong.of(keys)
+                                                    : OptionalLong.empty());
+                                    return revision;
+                                }));
     }
 
     private CompletableFuture<Long> awaitDeletion() {
@@ -92,38 +88,31 @@ final class LeaseCalls {
     /** Adds the number of events from a place to the end of its revision. */
     private CompletableFuture<Long> countEvents(Place from, long before) {
         return routes.read(new Request.Events(KeySpan.ALL, from, false), false)
-                .thenCompose(
-                        result -> {
-                            Result.Events page = Errors.unlessRefused(result, Result.Events.class);
+                .thenCompose(result -> {
+                    Result.Events page = Errors.unlessRefused(result, Result.Events.class);
 
-                            long count =
-                                    before
-                                            + page.changes().stream()
-                                                    .filter(
-                                                            change ->
-                                                                    change.entry().modRevision()
-                                                                            == from.revision())
-                                                    .count();
-                            return page.next().revision() == from.revision()
-                                            && page.next().number() > from.number()
-                                    ? countEvents(page.next(), count)
-                                    : CompletableFuture.completedFuture(count);
-                        });
+                    long count =
+                            before
+                                    + page.changes().stream()
+                                            .filter(change ->
+                                                    change.entry().modRevision() == from.revision())
+                                            .count();
+                    return page.next().revision() == from.revision()
+                                    && page.next().number() > from.number()
+                            ? countEvents(page.next(), count)
+                            : CompletableFuture.completedFuture(count);
+                });
     }
 
     CompletableFuture<LeaseKeepAliveResponse> keepAlive(
             LeaseKeepAliveRequest request, Sender sender) {
         return routes.renew(new Request.Renew(request.getID()), sender)
-                .thenApply(
-                        result ->
-                                LeaseKeepAliveResponse.newBuilder()
-                                        .setHeader(revisions.header())
-                                        .setID(request.getID())
-                                        .setTTL(
-                                                leaseIn(result)
-                                                        .map(Result.Lease::seconds)
-                                                        .orElse(0L))
-                                        .build());
+                .thenApply(result ->
+                        LeaseKeepAliveResponse.newBuilder()
+                                .setHeader(revisions.header())
+                                .setID(request.getID())
+                                .setTTL(leaseIn(result).map(Result.Lease::seconds).orElse(0L))
+                                .build());
     }
 
     private static Optional<Result.Lease> leaseIn(Result result) {
@@ -151,25 +140,16 @@ final class LeaseCalls {
             long id, Optional<Bytes> firstKey, Sender sender, ReplyItems<ByteString> keys) {
         return routes.readLeases(new Request.Inspect(id, firstKey), firstKey.isEmpty(), sender)
                 .thenApply(LeaseCalls::leaseIn)
-                .thenCompose(
-                        found -> {
-                            Result.Lease lease = found.orElse(Result.Lease.of(id, -1, 0));
-                            return keys.add(lease.keys().stream().map(Messages::proto).toList())
-                                    .thenCompose(
-                                            added ->
-                                                    lease.nextKey().isPresent()
-                                                            ? inspect(
-                                                                    id,
-                                                                    lease.nextKey(),
-                                                                    sender,
-                                                                    keys)
-                                                            : CompletableFuture.completedFuture(
-                                                                    timeToLive(
-                                                                            id,
-                                                                            lease,
-                                                                            found.isPresent(),
-                                                                            keys)));
-                        });
+                .thenCompose(found -> {
+                    Result.Lease lease = found.orElse(Result.Lease.of(id, -1, 0));
+                    return keys.add(lease.keys().stream().map(Messages::proto).toList())
+                            .thenCompose(added ->
+                                    lease.nextKey().isPresent()
+                                            ? inspect(id, lease.nextKey(), sender, keys)
+                                            : CompletableFuture.completedFuture(
+                                                    timeToLive(
+                                                            id, lease, found.isPresent(), keys)));
+                });
     }
 
     private LeaseTimeToLiveResponse timeToLive(
@@ -200,17 +180,14 @@ final class LeaseCalls {
     private CompletableFuture<LeaseLeasesResponse> list(
             long first, Sender sender, ReplyItems<LeaseStatus> leases) {
         return routes.readLeases(new Request.ListLeases(first), false, sender)
-                .thenCompose(
-                        result -> {
-                            Result.OwnLeaseIds page = pageIn(result);
-                            return leases.add(page.ids().stream().map(LeaseCalls::status).toList())
-                                    .thenCompose(
-                                            added ->
-                                                    page.next() != 0
-                                                            ? list(page.next(), sender, leases)
-                                                            : CompletableFuture.completedFuture(
-                                                                    listOf(leases)));
-                        });
+                .thenCompose(result -> {
+                    Result.OwnLeaseIds page = pageIn(result);
+                    return leases.add(page.ids().stream().map(LeaseCalls::status).toList())
+                            .thenCompose(added ->
+                                    page.next() != 0
+                                            ? list(page.next(), sender, leases)
+                                            : CompletableFuture.completedFuture(listOf(leases)));
+                });
     }
 
     private static Result.OwnLeaseIds pageIn(Result result) {

@@ -75,11 +75,10 @@ final class RangeCounts {
     /** Counts a span that is not empty. Any thread may call it. */
     CompletableFuture<Long> count(KeySpan span, Place place) {
         Job job = new Job(new KeySpan(span.key(), span.end()), place);
-        loop.execute(
-                () -> {
-                    jobs.add(job);
-                    work();
-                });
+        loop.execute(() -> {
+            jobs.add(job);
+            work();
+        });
         return job.result;
     }
 
@@ -99,10 +98,8 @@ final class RangeCounts {
         Optional<Map.Entry<Place, CountedSegments>> nearest =
                 byPlace.entrySet().stream()
                         .filter(each -> !each.getValue().isSparse())
-                        .filter(
-                                each ->
-                                        distance(each.getKey(), job.place)
-                                                < each.getValue().keys() / 2)
+                        .filter(each ->
+                                distance(each.getKey(), job.place) < each.getValue().keys() / 2)
                         .min(Comparator.comparingLong(each -> distance(each.getKey(), job.place)));
         if (same != null || nearest.isEmpty()) {
             begin(job, same == null ? new CountedSegments() : same);

@@ -167,14 +167,10 @@ final class ReplicatedStore implements EtcdStore {
         alarm.cancel(false);
         retention
                 .nextCheckNanos(revisions.known(), revisions.compacted())
-                .ifPresent(
-                        nanos ->
-                                alarm =
-                                        loops.scans()
-                                                .schedule(
-                                                        this::keepTicking,
-                                                        nanos,
-                                                        TimeUnit.NANOSECONDS));
+                .ifPresent(nanos ->
+                        alarm =
+                                loops.scans()
+                                        .schedule(this::keepTicking, nanos, TimeUnit.NANOSECONDS));
         isTicking.set(false);
         if (wasUsed.get()) {
             keepTicking();

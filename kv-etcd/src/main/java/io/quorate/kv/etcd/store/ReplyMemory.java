@@ -51,13 +51,12 @@ final class ReplyMemory {
         ReplyMemory memory = new ReplyMemory(buffers, spooled, usualBytes(buffers));
         return CompletableFuture.completedFuture(memory)
                 .thenCompose(builder)
-                .whenComplete(
-                        (reply, failure) -> {
-                            memory.close();
-                            if (failure != null) {
-                                spooled.discard();
-                            }
-                        });
+                .whenComplete((reply, failure) -> {
+                    memory.close();
+                    if (failure != null) {
+                        spooled.discard();
+                    }
+                });
     }
 
     SpooledReply spooled() {

@@ -389,11 +389,10 @@ final class RequestBatcher {
     void close() {
         isClosed = true;
         memory.close();
-        loop.execute(
-                () -> {
-                    inFlight.forEach(batch -> sendAgain(batch.jobs));
-                    takeArrivals();
-                    failWaiting(EtcdException.stopped());
-                });
+        loop.execute(() -> {
+            inFlight.forEach(batch -> sendAgain(batch.jobs));
+            takeArrivals();
+            failWaiting(EtcdException.stopped());
+        });
     }
 }

@@ -54,10 +54,8 @@ final class Round {
             if (!matches.isEmpty()) {
                 SpanEvents.Shared event = new SpanEvents.Shared(change);
                 bytes += event.heapBytes();
-                matches.forEach(
-                        group ->
-                                byGroup.computeIfAbsent(group, same -> new SpanEvents())
-                                        .add(event));
+                matches.forEach(group ->
+                        byGroup.computeIfAbsent(group, same -> new SpanEvents()).add(event));
             }
         }
         next = new Request.Events(next.span(), page.next(), next.wantsPrevious());
@@ -99,10 +97,8 @@ final class Round {
 
     /** Visits each watcher that has events. The action may remove the watcher from the index. */
     void forEach(BiConsumer<Watcher, SpanEvents> action) {
-        byGroup.forEach(
-                (group, events) ->
-                        List.copyOf(group.watchers)
-                                .forEach(watcher -> action.accept(watcher, events)));
+        byGroup.forEach((group, events) ->
+                List.copyOf(group.watchers).forEach(watcher -> action.accept(watcher, events)));
     }
 
     /**

@@ -118,11 +118,10 @@ final class Routes {
             Function<RequestBatch, CompletionStage<ByteString>> program) {
         return requests ->
                 program.apply(requests)
-                        .thenApply(
-                                reply ->
-                                        decode(
-                                                Bytes.wrap(reply.toByteArray()),
-                                                revisions::observeLinearizable));
+                        .thenApply(reply ->
+                                decode(
+                                        Bytes.wrap(reply.toByteArray()),
+                                        revisions::observeLinearizable));
     }
 
     private record Write(RequestBatch requests) implements BatchedWrite {
@@ -233,12 +232,11 @@ final class Routes {
         if (!(sent instanceof Request.Restricted)) {
             return result;
         }
-        return result.whenComplete(
-                (outcome, failure) -> {
-                    if (outcome == Result.Refusal.DENIED) {
-                        sender.onDenied();
-                    }
-                });
+        return result.whenComplete((outcome, failure) -> {
+            if (outcome == Result.Refusal.DENIED) {
+                sender.onDenied();
+            }
+        });
     }
 
     /**
@@ -247,10 +245,9 @@ final class Routes {
      */
     CompletableFuture<Result> awaitDeletion() {
         return writes.submit(new Request.AwaitDeletion())
-                .exceptionally(
-                        failure -> {
-                            throw EtcdException.of(failure).withUnknownOutcome();
-                        });
+                .exceptionally(failure -> {
+                    throw EtcdException.of(failure).withUnknownOutcome();
+                });
     }
 
     /**
@@ -296,11 +293,10 @@ final class Routes {
         }
         return staleReads
                 .offer(request)
-                .thenCompose(
-                        result ->
-                                result == Result.Refusal.FUTURE_REVISION
-                                        ? linearizable.get()
-                                        : CompletableFuture.completedFuture(result));
+                .thenCompose(result ->
+                        result == Result.Refusal.FUTURE_REVISION
+                                ? linearizable.get()
+                                : CompletableFuture.completedFuture(result));
     }
 
     /**
@@ -345,11 +341,10 @@ final class Routes {
     CompletableFuture<Result> readAtPlace(Request request) {
         return laterParts
                 .submit(request)
-                .thenCompose(
-                        result ->
-                                result == Result.Refusal.BEHIND
-                                        ? scans.submit(request)
-                                        : CompletableFuture.completedFuture(result));
+                .thenCompose(result ->
+                        result == Result.Refusal.BEHIND
+                                ? scans.submit(request)
+                                : CompletableFuture.completedFuture(result));
     }
 
     CompletableFuture<Result> readForWatches(Request request) {

@@ -107,11 +107,10 @@ public final class SpooledReply implements AutoCloseable {
 
     private void collect(Message message, Set<SpooledList> used) {
         split(message)
-                .ifPresent(
-                        split -> {
-                            split.list().ifPresent(used::add);
-                            split.nested().forEach(inner -> collect(inner, used));
-                        });
+                .ifPresent(split -> {
+                    split.list().ifPresent(used::add);
+                    split.nested().forEach(inner -> collect(inner, used));
+                });
     }
 
     /** Splits the reply's message or a part of it; empty if it is complete as it is. */

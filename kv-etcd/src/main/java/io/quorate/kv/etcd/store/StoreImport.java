@@ -45,12 +45,9 @@ public final class StoreImport {
         for (int first = 0; first < leases.size(); first += CALL_LEASES) {
             List<Result.Lease> some =
                     leases.subList(first, Math.min(leases.size(), first + CALL_LEASES)).stream()
-                            .map(
-                                    lease ->
-                                            Result.Lease.of(
-                                                    lease.getID(),
-                                                    lease.getTTL(),
-                                                    lease.getGrantedTTL()))
+                            .map(lease ->
+                                    Result.Lease.of(
+                                            lease.getID(), lease.getTTL(), lease.getGrantedTTL()))
                             .toList();
             store.call(new Request.Import(token, some, List.of()), Result.Done.class);
         }

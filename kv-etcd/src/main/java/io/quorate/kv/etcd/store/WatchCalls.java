@@ -192,12 +192,11 @@ final class WatchCalls implements TableListener {
     }
 
     private void submitFor(ServedStream stream, Runnable task) {
-        submit(
-                () -> {
-                    if (streams.contains(stream)) {
-                        task.run();
-                    }
-                });
+        submit(() -> {
+            if (streams.contains(stream)) {
+                task.run();
+            }
+        });
     }
 
     /**
@@ -262,10 +261,9 @@ final class WatchCalls implements TableListener {
         isRefreshing = true;
         routes.refreshRevisions()
                 .whenCompleteAsync(
-                        UnexpectedFailures.reporting(
-                                (result, failure) -> {
-                                    onRefreshed(failure);
-                                }),
+                        UnexpectedFailures.reporting((result, failure) -> {
+                            onRefreshed(failure);
+                        }),
                         loop);
     }
 
@@ -304,11 +302,10 @@ final class WatchCalls implements TableListener {
 
     synchronized void close() {
         isClosed = true;
-        loop.execute(
-                () -> {
-                    work();
-                    failStreams(EtcdException.stopped());
-                    memory.close();
-                });
+        loop.execute(() -> {
+            work();
+            failStreams(EtcdException.stopped());
+            memory.close();
+        });
     }
 }

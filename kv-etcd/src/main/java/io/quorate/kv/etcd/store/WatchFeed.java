@@ -211,19 +211,17 @@ final class WatchFeed {
         routes.readForWatches(round.request())
                 .thenApply(result -> accept(round, result))
                 .whenComplete(
-                        UnexpectedFailures.reporting(
-                                (outcome, failure) ->
-                                        loop.execute(
-                                                () -> {
-                                                    if (failure != null) {
-                                                        onFailure.accept(EtcdException.of(failure));
-                                                        end(round, Outcome.NOTHING, finish);
-                                                    } else if (outcome.isPresent()) {
-                                                        end(round, outcome.get(), finish);
-                                                    } else {
-                                                        read(round, finish);
-                                                    }
-                                                })));
+                        UnexpectedFailures.reporting((outcome, failure) ->
+                                loop.execute(() -> {
+                                    if (failure != null) {
+                                        onFailure.accept(EtcdException.of(failure));
+                                        end(round, Outcome.NOTHING, finish);
+                                    } else if (outcome.isPresent()) {
+                                        end(round, outcome.get(), finish);
+                                    } else {
+                                        read(round, finish);
+                                    }
+                                })));
     }
 
     /**

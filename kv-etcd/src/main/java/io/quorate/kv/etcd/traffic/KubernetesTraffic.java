@@ -127,13 +127,12 @@ final class KubernetesTraffic implements Traffic {
             txn.addFailureBuilder().getRequestRangeBuilder().setKey(object.key());
         }
         return etcd.call("KV/Txn", txn.build(), TxnResponse.getDefaultInstance())
-                .thenApply(
-                        reply -> {
-                            if (!reply.getSucceeded()) {
-                                throw new IllegalStateException("another client has changed a key");
-                            }
-                            return new Stored(object.key(), reply.getHeader().getRevision());
-                        });
+                .thenApply(reply -> {
+                    if (!reply.getSucceeded()) {
+                        throw new IllegalStateException("another client has changed a key");
+                    }
+                    return new Stored(object.key(), reply.getHeader().getRevision());
+                });
     }
 
     CompletableFuture<RangeResponse> list(int limit) {

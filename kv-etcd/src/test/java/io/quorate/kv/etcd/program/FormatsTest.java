@@ -124,16 +124,9 @@ class FormatsTest {
     void runsOfVersion1StopAtTheSamePoints() {
         Bytes puts =
                 IntStream.range(0, 8_000)
-                        .mapToObj(
-                                i ->
-                                        new Request.Put(
-                                                        Bytes.utf8("k" + i),
-                                                        V,
-                                                        0,
-                                                        false,
-                                                        false,
-                                                        false)
-                                                .encode())
+                        .mapToObj(i ->
+                                new Request.Put(Bytes.utf8("k" + i), V, 0, false, false, false)
+                                        .encode())
                         .reduce(Bytes.EMPTY, Bytes::concat);
 
         assertThat(Reply.decode(call(EtcdProgram.WRITE, puts)).results()).hasSize(7_560);

@@ -132,12 +132,11 @@ public final class Databases {
                                     name));
         }
         bucket(file, SnapshotFormat.META)
-                .forEach(
-                        (name, value) ->
-                                lines.add(
-                                        name.toUtf8()
-                                                + " "
-                                                + EventKey.decode(value).orElseThrow().revision()));
+                .forEach((name, value) ->
+                        lines.add(
+                                name.toUtf8()
+                                        + " "
+                                        + EventKey.decode(value).orElseThrow().revision()));
         return lines;
     }
 }

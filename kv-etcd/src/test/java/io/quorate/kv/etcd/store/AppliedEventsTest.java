@@ -60,11 +60,10 @@ class AppliedEventsTest implements TableListener {
 
     private Optional<List<Long>> take(long from, long through) {
         return applied.take(from, through)
-                .map(
-                        page ->
-                                page.changes().stream()
-                                        .map(change -> change.entry().modRevision())
-                                        .toList());
+                .map(page ->
+                        page.changes().stream()
+                                .map(change -> change.entry().modRevision())
+                                .toList());
     }
 
     @Test

@@ -40,13 +40,12 @@ final class FakeUsers implements AccessControl, AuditLog {
     }
 
     void put(String name, String role, Grant... grants) {
-        edit(
-                users ->
-                        users.put(
-                                UserEditor.newUser(name)
-                                        .setRole(role)
-                                        .addAllGrants(List.of(grants))
-                                        .build()));
+        edit(users ->
+                users.put(
+                        UserEditor.newUser(name)
+                                .setRole(role)
+                                .addAllGrants(List.of(grants))
+                                .build()));
     }
 
     void edit(Consumer<UserEditor> edit) {
@@ -61,14 +60,13 @@ final class FakeUsers implements AccessControl, AuditLog {
         UserEditor users = new UserEditor(table);
         return caller.token()
                 .flatMap(token -> users.user(token.secret()))
-                .map(
-                        user ->
-                                Rights.of(
-                                        user,
-                                        user.getPoliciesList().stream()
-                                                .flatMap(name -> users.policy(name).stream())
-                                                .flatMap(policy -> policy.getGrantsList().stream())
-                                                .toList()))
+                .map(user ->
+                        Rights.of(
+                                user,
+                                user.getPoliciesList().stream()
+                                        .flatMap(name -> users.policy(name).stream())
+                                        .flatMap(policy -> policy.getGrantsList().stream())
+                                        .toList()))
                 .orElse(Rights.ofUnknown("unknown"));
     }
 

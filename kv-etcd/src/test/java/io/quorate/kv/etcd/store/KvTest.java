@@ -198,11 +198,10 @@ class KvTest {
                 .allMatch(kv -> kv.getValue().size() == large.length());
         RequestOp[] overwrites =
                 IntStream.range(0, 8)
-                        .mapToObj(
-                                i ->
-                                        RequestOp.newBuilder()
-                                                .setRequestPut(putOf("k" + i, "").setPrevKv(true))
-                                                .build())
+                        .mapToObj(i ->
+                                RequestOp.newBuilder()
+                                        .setRequestPut(putOf("k" + i, "").setPrevKv(true))
+                                        .build())
                         .toArray(RequestOp[]::new);
         assertThat(node.await(txn(overwrites)).getResponsesList())
                 .allMatch(

@@ -139,17 +139,13 @@ class LeaseTest {
         long rows = node.rows();
         List<Long> ids =
                 LongStream.rangeClosed(-10_000, 10_000).filter(id -> id != 0).boxed().toList();
-        ids.forEach(
-                id ->
-                        node.store.leaseGrant(
-                                LeaseGrantRequest.newBuilder().setID(id).setTTL(5).build()));
+        ids.forEach(id ->
+                node.store.leaseGrant(LeaseGrantRequest.newBuilder().setID(id).setTTL(5).build()));
         node.pass(Duration.ofSeconds(4));
         node.writeCalls = 0;
 
-        ids.forEach(
-                id ->
-                        node.store.leaseKeepAlive(
-                                LeaseKeepAliveRequest.newBuilder().setID(id).build()));
+        ids.forEach(id ->
+                node.store.leaseKeepAlive(LeaseKeepAliveRequest.newBuilder().setID(id).build()));
         node.pass(Duration.ofSeconds(4));
 
         assertThat(node.writeCalls).isLessThan(20);

@@ -148,14 +148,13 @@ class RelayTest implements NamespaceRouter {
         assertThat(client.wasSpooled).isEqualTo(isSpooled);
         List<String> expected =
                 IntStream.range(0, keys)
-                        .mapToObj(
-                                i ->
-                                        VirtualNode.numbered(
-                                                        "k",
-                                                        order == RangeRequest.SortOrder.NONE
-                                                                ? i
-                                                                : keys - 1 - i)
-                                                + KIB)
+                        .mapToObj(i ->
+                                VirtualNode.numbered(
+                                                "k",
+                                                order == RangeRequest.SortOrder.NONE
+                                                        ? i
+                                                        : keys - 1 - i)
+                                        + KIB)
                         .toList();
         TxnResponse reply = (TxnResponse) client.replies.get(0);
         assertThat(

@@ -84,13 +84,9 @@ class TenantsTest {
     @Test
     void listOfLeasesGoesOnAfterAPageOfOthers() {
         IntStream.rangeClosed(1, 1_100)
-                .forEach(
-                        id ->
-                                served.node.store.leaseGrant(
-                                        LeaseGrantRequest.newBuilder()
-                                                .setID(id)
-                                                .setTTL(600)
-                                                .build()));
+                .forEach(id ->
+                        served.node.store.leaseGrant(
+                                LeaseGrantRequest.newBuilder().setID(id).setTTL(600).build()));
         call("a", "LeaseGrant", "ID:2000 TTL:600");
         assertThat(call("a", "LeaseLeases", "")).containsOnlyOnce("ID").contains("ID: 2000");
     }
@@ -143,12 +139,8 @@ class TenantsTest {
     @Test
     void compactionIsARightOfItsOwn() {
         users.put("wide", "", grant("", true, true));
-        users.edit(
-                all ->
-                        all.put(
-                                all.user("b").orElseThrow().toBuilder()
-                                        .setMayDestroy(true)
-                                        .build()));
+        users.edit(all ->
+                all.put(all.user("b").orElseThrow().toBuilder().setMayDestroy(true).build()));
         users.put(
                 "a",
                 "",

@@ -23,11 +23,10 @@ class UnexpectedFailuresTest {
 
     @BeforeEach
     void installHandler() {
-        loop.execute(
-                () ->
-                        Thread.currentThread()
-                                .setUncaughtExceptionHandler(
-                                        (thread, failure) -> handled.complete(failure)));
+        loop.execute(() ->
+                Thread.currentThread()
+                        .setUncaughtExceptionHandler(
+                                (thread, failure) -> handled.complete(failure)));
     }
 
     @AfterEach

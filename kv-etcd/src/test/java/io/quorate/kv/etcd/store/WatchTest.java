@@ -57,11 +57,10 @@ class WatchTest {
         client.watch(ofKey("b").setRangeEnd(VirtualNode.text("b"))).watch(ofKey("a").setWatchId(5));
 
         assertThat(client.responses)
-                .allMatch(
-                        response ->
-                                response.getCreated()
-                                        && response.getCanceled()
-                                        && response.getWatchId() == -1)
+                .allMatch(response ->
+                        response.getCreated()
+                                && response.getCanceled()
+                                && response.getWatchId() == -1)
                 .extracting(WatchResponse::getCancelReason)
                 .containsExactly(
                         "mvcc: watcher range is empty",
@@ -79,11 +78,10 @@ class WatchTest {
         node.await(node.store.deleteRange(VirtualNode.deletionOf("a").build()));
 
         assertThat(client.events())
-                .map(
-                        event ->
-                                event.getPrevKv().getValue().toStringUtf8()
-                                        + ">"
-                                        + event.getKv().getValue().toStringUtf8())
+                .map(event ->
+                        event.getPrevKv().getValue().toStringUtf8()
+                                + ">"
+                                + event.getKv().getValue().toStringUtf8())
                 .containsExactly("old>new", "new>");
         assertThat(node.querySteps).isZero();
     }

@@ -44,11 +44,10 @@ public final class Machine {
         this.interpreter = new Interpreter(this);
         active.push(new Coroutine(budget));
         active.element().status = Coroutine.Status.RUNNING;
-        budget.countFrom(
-                census -> {
-                    census.add(this.globals);
-                    active.forEach(census::add);
-                });
+        budget.countFrom(census -> {
+            census.add(this.globals);
+            active.forEach(census::add);
+        });
     }
 
     public ScriptBudget budget() {

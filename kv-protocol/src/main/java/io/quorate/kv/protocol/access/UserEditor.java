@@ -70,15 +70,14 @@ public final class UserEditor {
 
     /** Also takes the policy from its users. Returns whether there was such a policy. */
     public boolean removePolicy(String name) {
-        users.replaceAll(
-                (same, user) ->
-                        user.toBuilder()
-                                .clearPolicies()
-                                .addAllPolicies(
-                                        user.getPoliciesList().stream()
-                                                .filter(policy -> !policy.equals(name))
-                                                .toList())
-                                .build());
+        users.replaceAll((same, user) ->
+                user.toBuilder()
+                        .clearPolicies()
+                        .addAllPolicies(
+                                user.getPoliciesList().stream()
+                                        .filter(policy -> !policy.equals(name))
+                                        .toList())
+                        .build());
         return policies.remove(name) != null;
     }
 

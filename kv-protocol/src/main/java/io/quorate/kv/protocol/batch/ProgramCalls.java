@@ -169,13 +169,12 @@ public final class ProgramCalls {
      */
     public void prepareWrites() {
         openSession()
-                .thenAccept(
-                        opened -> {
-                            Session next = idle.peek();
-                            if (next != null && next.id == NO_SESSION) {
-                                next.use(opened);
-                            }
-                        });
+                .thenAccept(opened -> {
+                    Session next = idle.peek();
+                    if (next != null && next.id == NO_SESSION) {
+                        next.use(opened);
+                    }
+                });
     }
 
     /** Runs a call that may write. It goes through the replicated log. */
@@ -206,21 +205,20 @@ public final class ProgramCalls {
         int bytes = write.call.getSerializedSize();
         window.onSent(bytes);
         return write(write)
-                .whenComplete(
-                        (reply, failure) -> {
-                            if (failure == null) {
-                                window.onSucceeded(bytes, loop.nanoTime());
-                            } else {
-                                window.onFailed(bytes);
-                            }
-                            if (failure != null
-                                    && KvFailure.of(failure).detail().getOutcomeUnknown()
-                                    && session.id != NO_SESSION) {
-                                unfenced.put(session.id, end(session.id));
-                                session.id = NO_SESSION;
-                            }
-                            idle.push(session);
-                        });
+                .whenComplete((reply, failure) -> {
+                    if (failure == null) {
+                        window.onSucceeded(bytes, loop.nanoTime());
+                    } else {
+                        window.onFailed(bytes);
+                    }
+                    if (failure != null
+                            && KvFailure.of(failure).detail().getOutcomeUnknown()
+                            && session.id != NO_SESSION) {
+                        unfenced.put(session.id, end(session.id));
+                        session.id = NO_SESSION;
+                    }
+                    idle.push(session);
+                });
     }
 
     /** Completes once the sessions of the writes that were given up have ended. */
@@ -255,27 +253,25 @@ public final class ProgramCalls {
             return inNewSession(write);
         }
         return inSession(write)
-                .exceptionallyCompose(
-                        failure -> {
-                            ErrorDetail why = KvFailure.of(failure).detail();
-                            // Retry in a new session only if the write certainly did not run. An
-                            // attempt with an unknown outcome may have run before the session
-                            // expired, and a new session could not deduplicate it.
-                            return why.getCode().equals(KvErrorCode.SESSION_EXPIRED)
-                                            && !why.getOutcomeUnknown()
-                                    ? inNewSession(write)
-                                    : CompletableFuture.failedStage(failure);
-                        });
+                .exceptionallyCompose(failure -> {
+                    ErrorDetail why = KvFailure.of(failure).detail();
+                    // Retry in a new session only if the write certainly did not run. An
+                    // attempt with an unknown outcome may have run before the session
+                    // expired, and a new session could not deduplicate it.
+                    return why.getCode().equals(KvErrorCode.SESSION_EXPIRED)
+                                    && !why.getOutcomeUnknown()
+                            ? inNewSession(write)
+                            : CompletableFuture.failedStage(failure);
+                });
     }
 
     private CompletionStage<ByteString> inNewSession(WriteAttempts write) {
         return openSession()
-                .thenCompose(
-                        opened -> {
-                            write.session.use(opened);
-                            write.request = null;
-                            return inSession(write);
-                        });
+                .thenCompose(opened -> {
+                    write.session.use(opened);
+                    write.request = null;
+                    return inSession(write);
+                });
     }
 
     private CompletionStage<Long> openSession() {
@@ -291,12 +287,11 @@ public final class ProgramCalls {
     private CompletionStage<ByteString> inSession(WriteAttempts write) {
         return write.fence
                 .thenCompose(fenced -> HedgedCall.write(loop, unknownTimeout, write))
-                .thenApply(
-                        reply -> {
-                            write.session.renewedNanos = loop.nanoTime();
-                            write.batch.onWritten(reply.getVersion());
-                            return reply.getReply();
-                        });
+                .thenApply(reply -> {
+                    write.session.renewedNanos = loop.nanoTime();
+                    write.batch.onWritten(reply.getVersion());
+                    return reply.getReply();
+                });
     }
 
     /**

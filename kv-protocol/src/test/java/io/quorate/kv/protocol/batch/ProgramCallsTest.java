@@ -220,9 +220,8 @@ class ProgramCallsTest {
         assertThat(service.requests).filteredOn(WriteRequest::hasProgramCall).hasSize(1);
         assertThat(service.requests.get(2).getEndSession().getSession()).isEqualTo(7);
         assertThat(
-                        write.handle(
-                                (reply, failure) ->
-                                        KvFailure.of(failure).detail().getOutcomeUnknown()))
+                        write.handle((reply, failure) ->
+                                KvFailure.of(failure).detail().getOutcomeUnknown()))
                 .isCompletedWithValue(true);
     }
 

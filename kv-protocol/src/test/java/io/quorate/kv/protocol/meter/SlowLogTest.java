@@ -27,11 +27,10 @@ class SlowLogTest {
     private List<String> culprits() {
         return log.entries().stream()
                 .filter(SlowRequest::isCulprit)
-                .map(
-                        entry ->
-                                entry.position()
-                                        + " "
-                                        + entry.requester().map(Requester::client).orElse("?"))
+                .map(entry ->
+                        entry.position()
+                                + " "
+                                + entry.requester().map(Requester::client).orElse("?"))
                 .toList();
     }
 

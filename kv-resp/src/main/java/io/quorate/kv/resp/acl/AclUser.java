@@ -54,17 +54,14 @@ public final class AclUser {
         if (stored.isEmpty() && name.equals(AccessControl.DEFAULT_USER)) {
             stored = Optional.of(UserEditor.newDefaultUser().setDisabled(hasUsersFile).build());
         }
-        return stored.map(
-                found ->
-                        new AclUser(
-                                found,
-                                found.getPoliciesList().stream()
-                                        .flatMap(policy -> table.policy(policy).stream())
-                                        .flatMap(policy -> policy.getGrantsList().stream())
-                                        .toList(),
-                                () ->
-                                        !hasUsersFile
-                                                && Operators.isLastAdmin(table.original(), name)));
+        return stored.map(found ->
+                new AclUser(
+                        found,
+                        found.getPoliciesList().stream()
+                                .flatMap(policy -> table.policy(policy).stream())
+                                .flatMap(policy -> policy.getGrantsList().stream())
+                                .toList(),
+                        () -> !hasUsersFile && Operators.isLastAdmin(table.original(), name)));
     }
 
     /**

@@ -43,11 +43,9 @@ record CommandRules(List<String> rules) {
     /** Appends a rule, and drops those that it overrides for certain. */
     CommandRules then(String rule) {
         List<String> kept = new ArrayList<>(rules);
-        kept.removeIf(
-                each ->
-                        rule.endsWith("@all")
-                                || (each.length() == rule.length()
-                                        && each.endsWith(rule.substring(1))));
+        kept.removeIf(each ->
+                rule.endsWith("@all")
+                        || (each.length() == rule.length() && each.endsWith(rule.substring(1))));
         kept.add(rule);
         return new CommandRules(List.copyOf(kept));
     }

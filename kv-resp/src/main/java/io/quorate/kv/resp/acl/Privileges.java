@@ -25,10 +25,9 @@ public final class Privileges {
     private static final Set<String> OF_SCRIPTS =
             Stream.concat(
                             RespProgram.firstVersions().keySet().stream()
-                                    .filter(
-                                            name ->
-                                                    !name.matches(
-                                                            "(client|config|eval|fcall|function|info|script).*")),
+                                    .filter(name ->
+                                            !name.matches(
+                                                    "(client|config|eval|fcall|function|info|script).*")),
                             Stream.of("echo", "ping", "select", "time"))
                     .collect(Collectors.toUnmodifiableSet());
 

@@ -53,11 +53,10 @@ public final class DetachedJobs {
                                     onReplies.accept(result.replies());
                                     return Bytes.EMPTY;
                                 })
-                        .ifRefused(
-                                error -> {
-                                    onRefusal.accept(error);
-                                    return Bytes.EMPTY;
-                                });
+                        .ifRefused(error -> {
+                            onRefusal.accept(error);
+                            return Bytes.EMPTY;
+                        });
         return new DetachedJobs(batchers, List.of(job), onUnknownOutcome);
     }
 

@@ -86,12 +86,11 @@ final class LargeCall implements AttachmentListener {
 
     private void run() {
         Runnable stopListening = route.node().listen(RespProgram.NAME, this);
-        outcome.whenComplete(
-                (reply, failure) -> {
-                    stopListening.run();
-                    // Leaves only when the connection has counted its reply.
-                    route.loop().execute(route.gate()::leave);
-                });
+        outcome.whenComplete((reply, failure) -> {
+            stopListening.run();
+            // Leaves only when the connection has counted its reply.
+            route.loop().execute(route.gate()::leave);
+        });
         int pieceBytes = job.writes() ? route.pieceBytes() : Integer.MAX_VALUE;
         send(LargeUnit.split(Bytes.wrap(job.unit()), job.heapBytes(), tag, pieceBytes).iterator());
     }
@@ -103,14 +102,11 @@ final class LargeCall implements AttachmentListener {
                         ? route.calls().write(new Write(batch, call))
                         : route.calls().longSearch(call);
         sent.thenAccept(reply -> onReply(reply, pieces))
-                .exceptionally(
-                        failure -> {
-                            outcome.completeExceptionally(
-                                    pieces.hasNext()
-                                            ? notRun(KvFailure.of(failure).detail())
-                                            : failure);
-                            return null;
-                        });
+                .exceptionally(failure -> {
+                    outcome.completeExceptionally(
+                            pieces.hasNext() ? notRun(KvFailure.of(failure).detail()) : failure);
+                    return null;
+                });
     }
 
     /** One piece, which its client can give up as it can any batch. */

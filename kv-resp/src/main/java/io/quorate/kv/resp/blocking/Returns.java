@@ -50,15 +50,14 @@ final class Returns {
                             }
                             return reply;
                         })
-                .ifRefused(
-                        error -> {
-                            if (error.isOutage()) {
-                                send(List.of(unit));
-                            } else {
-                                warn(String.valueOf(error.getMessage()));
-                            }
-                            return Bytes.EMPTY;
-                        });
+                .ifRefused(error -> {
+                    if (error.isOutage()) {
+                        send(List.of(unit));
+                    } else {
+                        warn(String.valueOf(error.getMessage()));
+                    }
+                    return Bytes.EMPTY;
+                });
     }
 
     private static void warn(String reason) {

@@ -67,21 +67,19 @@ public final class Waiters implements EventConsumer, Enrolment.Tenant {
 
     /** Starts a blocking request of a client whose earlier ones have gone as {@code habit} says. */
     public void begin(Waiter waiter, Habit habit) {
-        enrolment.execute(
-                () -> {
-                    active.incrementAndGet();
-                    long millis = waiter.request.timeoutMillis();
-                    if (millis > 0) {
-                        waiter.timer =
-                                loop.schedule(() -> timeOut(waiter), millis, TimeUnit.MILLISECONDS);
-                    }
-                    waiter.isDozing = habit.isPolling() && millis > 0;
-                    if (waiter.consumes() && !waiter.isDozing && enrolment.isAvailable()) {
-                        tickets.take(waiter);
-                    } else {
-                        waitWithoutTicket(waiter, habit.findsData());
-                    }
-                });
+        enrolment.execute(() -> {
+            active.incrementAndGet();
+            long millis = waiter.request.timeoutMillis();
+            if (millis > 0) {
+                waiter.timer = loop.schedule(() -> timeOut(waiter), millis, TimeUnit.MILLISECONDS);
+            }
+            waiter.isDozing = habit.isPolling() && millis > 0;
+            if (waiter.consumes() && !waiter.isDozing && enrolment.isAvailable()) {
+                tickets.take(waiter);
+            } else {
+                waitWithoutTicket(waiter, habit.findsData());
+            }
+        });
     }
 
     void waitWithoutTicket(Waiter waiter, boolean expectsData) {
@@ -118,18 +116,17 @@ public final class Waiters implements EventConsumer, Enrolment.Tenant {
             return CompletableFuture.completedFuture(true);
         }
         CompletableFuture<Boolean> settled = new CompletableFuture<>();
-        enrolment.execute(
-                () -> {
-                    // All of them, since a move can pass the element on to any other key.
-                    ticket(each -> true);
-                    unsettled.whenChanged().thenRun(() -> settled.complete(true));
-                    loop.schedule(
-                            () -> {
-                                settled.complete(false);
-                            },
-                            SETTLING_MILLIS_MAX,
-                            TimeUnit.MILLISECONDS);
-                });
+        enrolment.execute(() -> {
+            // All of them, since a move can pass the element on to any other key.
+            ticket(each -> true);
+            unsettled.whenChanged().thenRun(() -> settled.complete(true));
+            loop.schedule(
+                    () -> {
+                        settled.complete(false);
+                    },
+                    SETTLING_MILLIS_MAX,
+                    TimeUnit.MILLISECONDS);
+        });
         return settled;
     }
 
@@ -143,21 +140,19 @@ public final class Waiters implements EventConsumer, Enrolment.Tenant {
 
     /** As {@link #interrupt}, but closes the connection. */
     public void dismiss(Waiter waiter) {
-        enrolment.execute(
-                () -> {
-                    waiter.isDismissed = true;
-                    end(waiter, () -> disconnect(waiter));
-                });
+        enrolment.execute(() -> {
+            waiter.isDismissed = true;
+            end(waiter, () -> disconnect(waiter));
+        });
     }
 
     /** Removes a waiter whose client has disconnected. Elements that it has popped are put back. */
     public void cancel(Waiter waiter) {
         Runnable settle = unsettled.beginChange(waiter.request.keys());
-        enrolment.execute(
-                () -> {
-                    remove(waiter);
-                    tickets.whenSettled(waiter).thenRun(settle);
-                });
+        enrolment.execute(() -> {
+            remove(waiter);
+            tickets.whenSettled(waiter).thenRun(settle);
+        });
     }
 
     /**
@@ -235,14 +230,12 @@ public final class Waiters implements EventConsumer, Enrolment.Tenant {
      */
     boolean refuses(Waiter waiter) {
         Optional<RespError> refusal = waiter.caller.refusal();
-        refusal.ifPresent(
-                error ->
-                        enrolment.execute(
-                                () -> {
-                                    if (waiter.state != Waiter.State.DONE) {
-                                        endUnsettled(waiter, () -> answer(waiter, Reply.of(error)));
-                                    }
-                                }));
+        refusal.ifPresent(error ->
+                enrolment.execute(() -> {
+                    if (waiter.state != Waiter.State.DONE) {
+                        endUnsettled(waiter, () -> answer(waiter, Reply.of(error)));
+                    }
+                }));
         return refusal.isPresent();
     }
 

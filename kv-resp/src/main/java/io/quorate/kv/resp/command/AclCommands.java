@@ -198,10 +198,8 @@ final class AclCommands {
         AclUser user =
                 users(client)
                         .apply(request.get(2).toUtf8())
-                        .orElseThrow(
-                                () ->
-                                        new RespError(
-                                                "ERR User '" + request.excerpt(2) + "' not found"));
+                        .orElseThrow(() ->
+                                new RespError("ERR User '" + request.excerpt(2) + "' not found"));
         Request tried = new Request(request.from(3));
         if (!CommandDoc.ALL.containsKey(tried.word(0))) {
             throw new RespError("ERR Command '" + tried.excerpt(0) + "' not found");

@@ -35,18 +35,13 @@ final class AsyncReply {
                 () ->
                         CompletableFuture.completedFuture(call)
                                 .thenCompose(Supplier::get)
-                                .whenComplete(
-                                        (result, failure) ->
-                                                client.execute(
-                                                        () ->
-                                                                answer(
-                                                                        client,
-                                                                        Objects.requireNonNull(
-                                                                                job.get()),
-                                                                        failure,
-                                                                        () ->
-                                                                                reply.apply(
-                                                                                        result))));
+                                .whenComplete((result, failure) ->
+                                        client.execute(() ->
+                                                answer(
+                                                        client,
+                                                        Objects.requireNonNull(job.get()),
+                                                        failure,
+                                                        () -> reply.apply(result))));
         job.set(Job.deferred(start).brief());
         return Objects.requireNonNull(job.get());
     }

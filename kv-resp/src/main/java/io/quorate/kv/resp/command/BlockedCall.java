@@ -83,19 +83,18 @@ final class BlockedCall implements Waiter.Caller {
 
     @Override
     public void answer(Bytes reply, boolean hasWaited, Runnable undo) {
-        client.execute(
-                () -> {
-                    if (client.link().isGone()) {
-                        undo.run();
-                    } else {
-                        job.answer(reply);
-                        if (hasWaited) {
-                            job.markWaited();
-                        }
-                        client.unblock(client.habit().after(reply, hasWaited));
-                        client.link().advance();
-                    }
-                });
+        client.execute(() -> {
+            if (client.link().isGone()) {
+                undo.run();
+            } else {
+                job.answer(reply);
+                if (hasWaited) {
+                    job.markWaited();
+                }
+                client.unblock(client.habit().after(reply, hasWaited));
+                client.link().advance();
+            }
+        });
     }
 
     @Override

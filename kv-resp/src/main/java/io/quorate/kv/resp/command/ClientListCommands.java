@@ -96,19 +96,16 @@ final class ClientListCommands {
         }
         Optional<Client> target = client.server().client(request.integer(2));
         Optional<BlockedCall> call = target.flatMap(Client::blockedCall);
-        call.ifPresent(
-                blocked ->
-                        blocked.interrupt(
-                                reason.equals("error")
-                                        ? Reply.of(
-                                                new RespError(
-                                                        "UNBLOCKED client unblocked via CLIENT UNBLOCK"))
-                                        : target.orElseThrow().newReply().nilArray().bytes()));
-        call.ifPresent(
-                blocked ->
-                        client.audit()
-                                .onAdministration(
-                                        "client|unblock", describe(target.stream().toList())));
+        call.ifPresent(blocked ->
+                blocked.interrupt(
+                        reason.equals("error")
+                                ? Reply.of(
+                                        new RespError(
+                                                "UNBLOCKED client unblocked via CLIENT UNBLOCK"))
+                                : target.orElseThrow().newReply().nilArray().bytes()));
+        call.ifPresent(blocked ->
+                client.audit()
+                        .onAdministration("client|unblock", describe(target.stream().toList())));
         reply.flag(call.isPresent());
     }
 

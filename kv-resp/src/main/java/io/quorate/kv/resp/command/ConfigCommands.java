@@ -110,11 +110,8 @@ final class ConfigCommands {
     private static Map<String, String> ofNode(Client client) {
         Server server = client.server();
         Map<String, String> all = new TreeMap<>(FIXED);
-        InertParameter.BY_NAME.forEach(
-                (name, parameter) ->
-                        all.put(
-                                name,
-                                server.inertValues().getOrDefault(parameter, parameter.initial())));
+        InertParameter.BY_NAME.forEach((name, parameter) ->
+                all.put(name, server.inertValues().getOrDefault(parameter, parameter.initial())));
         all.put("appendonly", Topology.of(client).isDurable() ? "yes" : "no");
         StatusReply status = server.node().status();
         all.put("maxmemory", Long.toString(status.getQuotaBytes()));

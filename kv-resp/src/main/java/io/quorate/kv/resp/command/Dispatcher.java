@@ -109,21 +109,18 @@ final class Dispatcher {
         Job wait = Job.deferred(() -> {}).brief().holding(request.bytes());
         server.access()
                 .confirm()
-                .whenComplete(
-                        (none, failure) ->
-                                client.execute(
-                                        () -> {
-                                            outage = failure == null ? null : outageOf(failure);
-                                            outageNanos = server.meter().nanoTime();
-                                            client.identity().recheck();
-                                            wait.answer(Bytes.EMPTY);
-                                            client.link()
-                                                    .append(
-                                                            () ->
-                                                                    dispatch(
-                                                                            command, request,
-                                                                            outage, arrived));
-                                        }));
+                .whenComplete((none, failure) ->
+                        client.execute(() -> {
+                            outage = failure == null ? null : outageOf(failure);
+                            outageNanos = server.meter().nanoTime();
+                            client.identity().recheck();
+                            wait.answer(Bytes.EMPTY);
+                            client.link()
+                                    .append(() ->
+                                            dispatch(
+                                                    command, request,
+                                                    outage, arrived));
+                        }));
         return wait;
     }
 

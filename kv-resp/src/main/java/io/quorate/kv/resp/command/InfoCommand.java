@@ -79,11 +79,10 @@ final class InfoCommand implements ClientCommand.Queueable {
         return (request.size() == 1 && isDefault)
                 || request.from(1).stream()
                         .map(Text::lowerCase)
-                        .anyMatch(
-                                word ->
-                                        ALL_SECTIONS.contains(word)
-                                                || (isDefault && word.equals("default"))
-                                                || word.equalsIgnoreCase(section));
+                        .anyMatch(word ->
+                                ALL_SECTIONS.contains(word)
+                                        || (isDefault && word.equals("default"))
+                                        || word.equalsIgnoreCase(section));
     }
 
     private static Map<String, String> sections(Client client, Request request) {

@@ -37,14 +37,12 @@ record Invalidations(Client client) implements Tracker.Recipient {
         }
         target.channel()
                 .eventLoop()
-                .execute(
-                        () -> {
-                            // A connection that quits may be in the middle of an RDB file.
-                            if (!target.isQuitting()
-                                    && (target.isResp3() || target.isSubscribed())) {
-                                target.subscriber().send(encode(messages, target.isResp3()));
-                            }
-                        });
+                .execute(() -> {
+                    // A connection that quits may be in the middle of an RDB file.
+                    if (!target.isQuitting() && (target.isResp3() || target.isSubscribed())) {
+                        target.subscriber().send(encode(messages, target.isResp3()));
+                    }
+                });
         return Bytes.EMPTY;
     }
 

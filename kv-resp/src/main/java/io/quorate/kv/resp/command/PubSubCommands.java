@@ -198,11 +198,10 @@ final class PubSubCommands {
                                     confirmation.set(add(client, kind, request));
                                     return Bytes.EMPTY;
                                 })
-                        .ifRefused(
-                                error -> {
-                                    confirmation.set(() -> Reply.of(error));
-                                    return Bytes.EMPTY;
-                                });
+                        .ifRefused(error -> {
+                            confirmation.set(() -> Reply.of(error));
+                            return Bytes.EMPTY;
+                        });
         return Job.polling(() -> Objects.requireNonNull(confirmation.get()).get())
                 .after(version)
                 .holding(request.bytes())
@@ -248,19 +247,15 @@ final class PubSubCommands {
         Permit permit = user.permit();
         return permit == null
                 || Stream.of(SubscriptionKind.values())
-                        .allMatch(
-                                kind ->
-                                        subscriber.names(kind).stream()
-                                                .allMatch(
-                                                        name ->
-                                                                permit.check(
-                                                                                kind.word(
-                                                                                        "subscribe"),
-                                                                                null,
-                                                                                Permit.ANY_DATABASE,
-                                                                                Request.of(
-                                                                                        "", name))
-                                                                        == null));
+                        .allMatch(kind ->
+                                subscriber.names(kind).stream()
+                                        .allMatch(name ->
+                                                permit.check(
+                                                                kind.word("subscribe"),
+                                                                null,
+                                                                Permit.ANY_DATABASE,
+                                                                Request.of("", name))
+                                                        == null));
     }
 
     private static Job unsubscribe(Client client, SubscriptionKind kind, Request request) {

@@ -116,11 +116,10 @@ final class RdbTransfer implements KvSink<ByteString> {
     private void awaitSocket() {
         client.channel()
                 .writeAndFlush(Unpooled.EMPTY_BUFFER)
-                .addListener(
-                        written -> {
-                            hasRoom = true;
-                            stream.wake();
-                        });
+                .addListener(written -> {
+                    hasRoom = true;
+                    stream.wake();
+                });
     }
 
     @Override
@@ -130,19 +129,16 @@ final class RdbTransfer implements KvSink<ByteString> {
 
     @Override
     public void fail(KvFailure failure) {
-        client.execute(
-                () -> {
-                    client.channel().closeFuture().removeListener(onClose);
-                    if (hasBegun) {
-                        client.link()
-                                .disconnect(
-                                        "its RDB file cannot be completed: "
-                                                + failure.getMessage());
-                    } else {
-                        audit.onCopy(AuditEvent.Outcome.FAILED);
-                        answer(Reply.of(AsyncReply.errorOf(failure)));
-                    }
-                });
+        client.execute(() -> {
+            client.channel().closeFuture().removeListener(onClose);
+            if (hasBegun) {
+                client.link()
+                        .disconnect("its RDB file cannot be completed: " + failure.getMessage());
+            } else {
+                audit.onCopy(AuditEvent.Outcome.FAILED);
+                answer(Reply.of(AsyncReply.errorOf(failure)));
+            }
+        });
     }
 
     private void answer(Bytes last) {

@@ -167,11 +167,9 @@ public final class Server {
                         : CompletableFuture.completedFuture(true);
         if (channels.counts().isChanging()
                 && steps.stream()
-                        .anyMatch(
-                                step ->
-                                        !PubSubCommands.whenCountedFor(
-                                                        step.request(), channels.counts())
-                                                .isDone())) {
+                        .anyMatch(step ->
+                                !PubSubCommands.whenCountedFor(step.request(), channels.counts())
+                                        .isDone())) {
             return CompletableFuture.allOf(settled, channels.counts().whenStored());
         }
         return settled;

@@ -37,9 +37,8 @@ public final class Statistics implements ProgramListener {
             return new Counts(
                     meter.times(
                             (kind, outcome) -> !isRejection(outcome) && kind != RequestKind.WAIT),
-                    meter.times(
-                                    (kind, outcome) ->
-                                            !isRejection(outcome) && kind == RequestKind.WAIT)
+                    meter.times((kind, outcome) ->
+                                    !isRejection(outcome) && kind == RequestKind.WAIT)
                             .count(),
                     meter.times((kind, outcome) -> isRejection(outcome)).count(),
                     meter.count(RequestOutcome.INVALID)
@@ -162,12 +161,8 @@ public final class Statistics implements ProgramListener {
     private Map<String, Long> errorsSinceStart() {
         Map<String, Long> all = new TreeMap<>();
         meter.commands()
-                .forEach(
-                        each ->
-                                each.codes()
-                                        .forEach(
-                                                (code, count) ->
-                                                        all.merge(code, count, Long::sum)));
+                .forEach(each ->
+                        each.codes().forEach((code, count) -> all.merge(code, count, Long::sum)));
         return all;
     }
 
@@ -186,63 +181,57 @@ public final class Statistics implements ProgramListener {
 
     String errorStats() {
         StringBuilder text = new StringBuilder();
-        errors().forEach(
-                        (code, count) ->
-                                text.append(lines("errorstat_" + code + ":count=" + count)));
+        errors().forEach((code, count) ->
+                text.append(lines("errorstat_" + code + ":count=" + count)));
         return text.toString();
     }
 
     String commandStats() {
         StringBuilder text = new StringBuilder();
         commands()
-                .forEach(
-                        (name, counts) -> {
-                            if (counts.calls() + counts.rejected() > 0
-                                    && !name.equals(Commands.UNKNOWN)) {
-                                long micros = counts.run().sumNanos() / 1_000;
-                                text.append(
-                                                String.format(
-                                                        Locale.ROOT,
-                                                        "cmdstat_%s:calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=%d,failed_calls=%d",
-                                                        name,
-                                                        counts.calls(),
-                                                        micros,
-                                                        (double) micros
-                                                                / Math.max(1, counts.calls()),
-                                                        counts.rejected(),
-                                                        counts.failed()))
-                                        .append("\r\n");
-                            }
-                        });
+                .forEach((name, counts) -> {
+                    if (counts.calls() + counts.rejected() > 0 && !name.equals(Commands.UNKNOWN)) {
+                        long micros = counts.run().sumNanos() / 1_000;
+                        text.append(
+                                        String.format(
+                                                Locale.ROOT,
+                                                "cmdstat_%s:calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=%d,failed_calls=%d",
+                                                name,
+                                                counts.calls(),
+                                                micros,
+                                                (double) micros / Math.max(1, counts.calls()),
+                                                counts.rejected(),
+                                                counts.failed()))
+                                .append("\r\n");
+                    }
+                });
         return text.toString();
     }
 
     String latencyStats() {
         StringBuilder text = new StringBuilder();
         commands()
-                .forEach(
-                        (name, counts) -> {
-                            if (counts.run().count() > 0) {
-                                text.append(
-                                        lines(
-                                                "latency_percentiles_usec_"
-                                                        + name
-                                                        + ":"
-                                                        + percentiles(counts.run())));
-                            }
-                        });
+                .forEach((name, counts) -> {
+                    if (counts.run().count() > 0) {
+                        text.append(
+                                lines(
+                                        "latency_percentiles_usec_"
+                                                + name
+                                                + ":"
+                                                + percentiles(counts.run())));
+                    }
+                });
         return text.toString();
     }
 
     private static String percentiles(Distribution times) {
         return PERCENTILES.stream()
-                .map(
-                        percent ->
-                                String.format(
-                                        Locale.ROOT,
-                                        "p%s=%.3f",
-                                        percent,
-                                        times.percentileNanos(Double.parseDouble(percent)) / 1e3))
+                .map(percent ->
+                        String.format(
+                                Locale.ROOT,
+                                "p%s=%.3f",
+                                percent,
+                                times.percentileNanos(Double.parseDouble(percent)) / 1e3))
                 .collect(Collectors.joining(","));
     }
 }

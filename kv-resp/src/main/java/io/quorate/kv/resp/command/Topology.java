@@ -40,11 +40,10 @@ record Topology(
         Map<Integer, Node> known = new TreeMap<>();
         for (MemberStatus member : status.getMembersList()) {
             HostPort.findLenient(member.getClientAddress())
-                    .ifPresent(
-                            at ->
-                                    known.put(
-                                            member.getNode(),
-                                            new Node(member.getNode(), at.host(), at.port())));
+                    .ifPresent(at ->
+                            known.put(
+                                    member.getNode(),
+                                    new Node(member.getNode(), at.host(), at.port())));
         }
         status.getLinksList().stream()
                 .filter(link -> !link.getConnected() && link.hasLostMillis())
@@ -57,13 +56,10 @@ record Topology(
         Optional<Node> primary =
                 state.isServing()
                         ? Optional.ofNullable(known.get(status.getLeader()))
-                                .or(
-                                        () ->
-                                                Stream.concat(
-                                                                Stream.of(self),
-                                                                known.values().stream())
-                                                        .filter(node -> !isLearner(status, node))
-                                                        .findFirst())
+                                .or(() ->
+                                        Stream.concat(Stream.of(self), known.values().stream())
+                                                .filter(node -> !isLearner(status, node))
+                                                .findFirst())
                         : Optional.empty();
         return new Topology(
                 status,
@@ -90,12 +86,11 @@ record Topology(
      * @throws RespError if there is none
      */
     Node requirePrimary() {
-        return primary.orElseThrow(
-                () ->
-                        isServing()
-                                ? RespError.outage(
-                                        "this node is a learner, and knows no voter with a resp_address")
-                                : unavailable(state));
+        return primary.orElseThrow(() ->
+                isServing()
+                        ? RespError.outage(
+                                "this node is a learner, and knows no voter with a resp_address")
+                        : unavailable(state));
     }
 
     /**

@@ -72,10 +72,9 @@ final class TrackingCommands {
     static Optional<Client> target(Client client, long id) {
         return client.server()
                 .client(id)
-                .filter(
-                        target ->
-                                ClientListCommands.isOfSameUser(client, target)
-                                        || (readsAll(client) && readsAll(target)));
+                .filter(target ->
+                        ClientListCommands.isOfSameUser(client, target)
+                                || (readsAll(client) && readsAll(target)));
     }
 
     private static boolean readsAll(Client client) {
@@ -108,10 +107,9 @@ final class TrackingCommands {
                 client.tracker()
                         .options()
                         .map(TrackingOptions::mode)
-                        .orElseThrow(
-                                () ->
-                                        new RespError(
-                                                "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled"));
+                        .orElseThrow(() ->
+                                new RespError(
+                                        "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled"));
         TrackingOptions.Mode needed =
                 switch (request.word(2)) {
                     case "yes" -> TrackingOptions.Mode.OPTIN;
@@ -143,11 +141,10 @@ final class TrackingCommands {
     /** The letters of tracking among the flags of CLIENT LIST. */
     static String letters(Client client) {
         return client.trackingOptions()
-                .map(
-                        options ->
-                                "t"
-                                        + (isBroken(client, options) ? "R" : "")
-                                        + (options.mode() == TrackingOptions.Mode.BCAST ? "B" : ""))
+                .map(options ->
+                        "t"
+                                + (isBroken(client, options) ? "R" : "")
+                                + (options.mode() == TrackingOptions.Mode.BCAST ? "B" : ""))
                 .orElse("");
     }
 

@@ -35,17 +35,15 @@ final class Absences {
             StatusReply status = statusOfNode.get();
             noteConnections(status, Math.min(lastId, others.lastId()));
             others.nodes()
-                    .forEach(
-                            (id, node) -> {
-                                boolean isSuspected =
-                                        isJudge(status)
-                                                && looksAbsent(status, id, node)
-                                                && suspected.add(id);
-                                if (node == status.getNode()
-                                        || (isSuspected && before.contains(id))) {
-                                    absent.add(id);
-                                }
-                            });
+                    .forEach((id, node) -> {
+                        boolean isSuspected =
+                                isJudge(status)
+                                        && looksAbsent(status, id, node)
+                                        && suspected.add(id);
+                        if (node == status.getNode() || (isSuspected && before.contains(id))) {
+                            absent.add(id);
+                        }
+                    });
         }
         lastId = others.lastId();
         return absent;

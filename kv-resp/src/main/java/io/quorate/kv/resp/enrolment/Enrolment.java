@@ -131,11 +131,10 @@ public final class Enrolment implements EnrolledWriter {
 
     /** Ends the checks for good. Thread-safe. */
     public void stop() {
-        submit(
-                () -> {
-                    isStopped = true;
-                    rest();
-                });
+        submit(() -> {
+            isStopped = true;
+            rest();
+        });
     }
 
     private void stayAwake() {
@@ -174,11 +173,10 @@ public final class Enrolment implements EnrolledWriter {
 
     @Override
     public void execute(Runnable task) {
-        submit(
-                () -> {
-                    stayAwake();
-                    task.run();
-                });
+        submit(() -> {
+            stayAwake();
+            task.run();
+        });
     }
 
     private void submit(Runnable task) {

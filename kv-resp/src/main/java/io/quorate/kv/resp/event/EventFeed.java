@@ -71,13 +71,9 @@ public final class EventFeed implements KeyListener {
             onEvents(
                     version,
                     keys.stream()
-                            .map(
-                                    key ->
-                                            new Event.Changed(
-                                                            Entry.keyIn(key),
-                                                            TouchedKeys.ANYBODY,
-                                                            false)
-                                                    .encode())
+                            .map(key ->
+                                    new Event.Changed(Entry.keyIn(key), TouchedKeys.ANYBODY, false)
+                                            .encode())
                             .toList());
         }
     }

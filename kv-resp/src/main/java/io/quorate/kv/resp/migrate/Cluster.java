@@ -45,12 +45,8 @@ final class Cluster {
             return result.ran()
                     ? new Replies(
                             result.replies().stream()
-                                    .map(
-                                            reply ->
-                                                    Text.of(
-                                                            reply.slice(
-                                                                    0,
-                                                                    reply.size() - END.length())))
+                                    .map(reply ->
+                                            Text.of(reply.slice(0, reply.size() - END.length())))
                                     .toList())
                     : refused(
                             result.replies().isEmpty()

@@ -130,12 +130,11 @@ final class Migration {
     private void warnOfSource(SourceLink link) throws IOException {
         SourceState state = link.first();
         state.master()
-                .map(
-                        master ->
-                                state.whyStale()
-                                        .orElse(
-                                                "it is a replica, so it may lack the last writes of its master "
-                                                        + master))
+                .map(master ->
+                        state.whyStale()
+                                .orElse(
+                                        "it is a replica, so it may lack the last writes of its master "
+                                                + master))
                 .ifPresent(problem -> target.warn("the source may be behind: " + problem));
         if (state.isShard()) {
             target.warn(
@@ -153,9 +152,8 @@ final class Migration {
     private List<Integer> usedDatabases(SourceState source) {
         return IntStream.range(0, source.isShard() ? 1 : Databases.COUNT)
                 .filter(database -> address.database().orElse(database) == database)
-                .filter(
-                        database ->
-                                cluster.read(database, Cluster.request("DBSIZE")).integer(0) > 0)
+                .filter(database ->
+                        cluster.read(database, Cluster.request("DBSIZE")).integer(0) > 0)
                 .boxed()
                 .toList();
     }

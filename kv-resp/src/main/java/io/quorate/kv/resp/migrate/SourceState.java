@@ -41,15 +41,13 @@ record SourceState(Map<String, String> fields) {
     /** The number of keys in each non-empty database. */
     SortedMap<Integer, Long> databases() {
         SortedMap<Integer, Long> databases = new TreeMap<>();
-        fields.forEach(
-                (name, value) -> {
-                    Matcher database = DATABASE.matcher(name);
-                    Matcher keys = KEYS.matcher(value);
-                    if (database.matches() && keys.lookingAt()) {
-                        databases.put(
-                                Integer.valueOf(database.group(1)), Long.valueOf(keys.group(1)));
-                    }
-                });
+        fields.forEach((name, value) -> {
+            Matcher database = DATABASE.matcher(name);
+            Matcher keys = KEYS.matcher(value);
+            if (database.matches() && keys.lookingAt()) {
+                databases.put(Integer.valueOf(database.group(1)), Long.valueOf(keys.group(1)));
+            }
+        });
         databases.values().removeIf(keys -> keys == 0);
         return databases;
     }
@@ -88,11 +86,10 @@ record SourceState(Map<String, String> fields) {
                 text("master_link_status").equals("up")
                         && number("master_last_io_seconds_ago") <= SILENT_SECONDS_MAX;
         return master().filter(master -> !isLinked)
-                .map(
-                        master ->
-                                "it is a replica that is cut off from its master "
-                                        + master
-                                        + ", so its keys may be old");
+                .map(master ->
+                        "it is a replica that is cut off from its master "
+                                + master
+                                + ", so its keys may be old");
     }
 
     /**

@@ -166,13 +166,12 @@ public final class SubscriberCounts implements Enrolment.Tenant {
 
     private void write(Map<Name, Integer> counts) {
         List<Bytes> arguments = new ArrayList<>();
-        counts.forEach(
-                (name, count) ->
-                        arguments.addAll(
-                                List.of(
-                                        Text.bytes(String.valueOf(name.kind().letter())),
-                                        name.name(),
-                                        Text.bytes(count))));
+        counts.forEach((name, count) ->
+                arguments.addAll(
+                        List.of(
+                                Text.bytes(String.valueOf(name.kind().letter())),
+                                name.name(),
+                                Text.bytes(count))));
         long dropsBefore = drops;
         enrolment.write(
                 new Enrolment.Write(
@@ -193,12 +192,11 @@ public final class SubscriberCounts implements Enrolment.Tenant {
 
     private synchronized void onWritten(
             Map<Name, Integer> counts, BiConsumer<Tally, Integer> outcome, boolean hasFailed) {
-        counts.forEach(
-                (name, count) -> {
-                    outcome.accept(tally(name), count);
-                    running.remove(name);
-                    review(name, tally(name));
-                });
+        counts.forEach((name, count) -> {
+            outcome.accept(tally(name), count);
+            running.remove(name);
+            review(name, tally(name));
+        });
         hasRoundFailed |= hasFailed;
         if (--writesLeft == 0) {
             endRound();

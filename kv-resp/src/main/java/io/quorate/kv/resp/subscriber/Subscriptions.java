@@ -142,15 +142,12 @@ public final class Subscriptions implements EventConsumer {
         Bytes payload = parts.get(parts.size() - 1);
         Map<Boolean, SharedBytes> byProtocol = new HashMap<>(4);
         Function<Boolean, SharedBytes> encode = resp3 -> frame(resp3, kind, parts);
-        subscribers.forEach(
-                (subscriber, afterVersion) -> {
-                    if (version > afterVersion
-                            && subscriber.output().mayReceive(channel, payload)) {
-                        subscriber.push(
-                                byProtocol.computeIfAbsent(subscriber.output().isResp3(), encode));
-                        reached.add(subscriber);
-                    }
-                });
+        subscribers.forEach((subscriber, afterVersion) -> {
+            if (version > afterVersion && subscriber.output().mayReceive(channel, payload)) {
+                subscriber.push(byProtocol.computeIfAbsent(subscriber.output().isResp3(), encode));
+                reached.add(subscriber);
+            }
+        });
         for (SharedBytes frame : byProtocol.values()) {
             unflushedBytes += frame.bytes().size();
         }

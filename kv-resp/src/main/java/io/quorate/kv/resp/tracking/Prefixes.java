@@ -44,11 +44,10 @@ final class Prefixes {
 
     void forEachMatching(Bytes key, BiConsumer<Bytes, Tracker> visitor) {
         byLength.headMap(key.size(), true)
-                .forEach(
-                        (length, alike) -> {
-                            Bytes prefix = key.slice(0, length);
-                            alike.getOrDefault(prefix, Set.of())
-                                    .forEach(tracker -> visitor.accept(prefix, tracker));
-                        });
+                .forEach((length, alike) -> {
+                    Bytes prefix = key.slice(0, length);
+                    alike.getOrDefault(prefix, Set.of())
+                            .forEach(tracker -> visitor.accept(prefix, tracker));
+                });
     }
 }

@@ -120,11 +120,10 @@ public final class Tracker {
         AtomicReference<KeyReport> report = new AtomicReference<>();
         return Job.of(access, recorded(unit, writer), onResult)
                 .enclosed(last -> report.set(KeyReport.decode(last)))
-                .followedBy(
-                        () -> {
-                            unansweredWrites -= writes;
-                            return afterReply(report.get(), tracksReads);
-                        });
+                .followedBy(() -> {
+                    unansweredWrites -= writes;
+                    return afterReply(report.get(), tracksReads);
+                });
     }
 
     /** A unit with a further first and last reply, of which the last is a {@link KeyReport}. */

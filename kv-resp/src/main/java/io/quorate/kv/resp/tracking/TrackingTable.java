@@ -154,18 +154,15 @@ public final class TrackingTable implements EventConsumer {
             Runnable invalidate =
                     () ->
                             report.changed()
-                                    .forEach(
-                                            key ->
-                                                    table.invalidateReaders(
-                                                            key, report.moment(), writer));
+                                    .forEach(key ->
+                                            table.invalidateReaders(key, report.moment(), writer));
             if (table.equals(this)) {
                 invalidate.run();
             } else if (table.isListening() && !report.changed().isEmpty()) {
-                table.loop.execute(
-                        () -> {
-                            invalidate.run();
-                            table.flush();
-                        });
+                table.loop.execute(() -> {
+                    invalidate.run();
+                    table.flush();
+                });
             }
         }
     }

@@ -81,17 +81,16 @@ final class RespTraffic implements Traffic {
     private void subscribe() throws IOException {
         Source subscriber = connection(SUBSCRIBER);
         subscriber.require("SUBSCRIBE", plan.prefix());
-        threads.execute(
-                () -> {
-                    try {
-                        while (true) {
-                            subscriber.read();
-                            events.incrementAndGet();
-                        }
-                    } catch (IOException e) {
-                        // The connection was closed, so no further event is counted.
-                    }
-                });
+        threads.execute(() -> {
+            try {
+                while (true) {
+                    subscriber.read();
+                    events.incrementAndGet();
+                }
+            } catch (IOException e) {
+                // The connection was closed, so no further event is counted.
+            }
+        });
     }
 
     private Source connection(int client) throws IOException {

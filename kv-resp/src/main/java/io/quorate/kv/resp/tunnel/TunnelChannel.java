@@ -63,12 +63,11 @@ public final class TunnelChannel extends AbstractChannel {
             if (queuedBytes.addAndGet(message.size()) > QUEUED_BYTES_MAX) {
                 tunnel.setReading(false);
             }
-            onLoop(
-                    () -> {
-                        queuedBytes.addAndGet(-message.size());
-                        receive(message);
-                        updateReading();
-                    });
+            onLoop(() -> {
+                queuedBytes.addAndGet(-message.size());
+                receive(message);
+                updateReading();
+            });
         }
 
         @Override
@@ -83,11 +82,10 @@ public final class TunnelChannel extends AbstractChannel {
 
         @Override
         public void onFailure(KvFailure why) {
-            onLoop(
-                    () -> {
-                        failure = why;
-                        close();
-                    });
+            onLoop(() -> {
+                failure = why;
+                close();
+            });
         }
 
         private void onLoop(Runnable task) {

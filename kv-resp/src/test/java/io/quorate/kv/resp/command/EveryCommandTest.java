@@ -109,14 +109,11 @@ class EveryCommandTest extends WithUsers {
                                 words(
                                         List.of(
                                                 each.parts().stream()
-                                                        .filter(
-                                                                part ->
-                                                                        andParts(part)
-                                                                                .anyMatch(
-                                                                                        inner ->
-                                                                                                inner
-                                                                                                        .equals(
-                                                                                                                chosen)))
+                                                        .filter(part ->
+                                                                andParts(part)
+                                                                        .anyMatch(inner ->
+                                                                                inner.equals(
+                                                                                        chosen)))
                                                         .findFirst()
                                                         .orElse(each.parts().get(0))),
                                         chosen);
@@ -162,11 +159,10 @@ class EveryCommandTest extends WithUsers {
         boolean isReusable =
                 !replies.isEmpty()
                         && requests.stream()
-                                .anyMatch(
-                                        request ->
-                                                request.startsWith("eval")
-                                                        || (request.contains("other:")
-                                                                && !request.startsWith("watch")));
+                                .anyMatch(request ->
+                                        request.startsWith("eval")
+                                                || (request.contains("other:")
+                                                        && !request.startsWith("watch")));
         idle = isReusable ? peer : null;
         if (idle == null) {
             peer.close();
@@ -191,10 +187,8 @@ class EveryCommandTest extends WithUsers {
                 .containsPattern("(QUEUED -NOPERM|NOPERM.* -EXECABORT|WATCH inside MULTI)");
         assertThat(replies.subList(2, 4))
                 .as(request)
-                .allMatch(
-                        reply ->
-                                reply.matches(
-                                        "-(NOPERM|ERR .*(not allowed|Unknown Redis command)).*"));
+                .allMatch(reply ->
+                        reply.matches("-(NOPERM|ERR .*(not allowed|Unknown Redis command)).*"));
     }
 
     private void expectNoLeak(String user, String request) {
@@ -202,24 +196,22 @@ class EveryCommandTest extends WithUsers {
         boolean mayEcho = request.startsWith("slowlog");
         assertThat(replies(user, request))
                 .as(request)
-                .noneMatch(
-                        reply ->
-                                reply.contains("secret") || (!mayEcho && reply.contains("other:")));
+                .noneMatch(reply ->
+                        reply.contains("secret") || (!mayEcho && reply.contains("other:")));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"~app:* &app:* +@all", "+@all", "~* +@all db=1"})
     void aUserWithoutTheRightToAKeyNeitherSeesNorChangesIt(String rules) {
         setUser("u", "on " + rules);
-        forEachForm(
-                form -> {
-                    if (form.contains(KEY)) {
-                        withForeignKeys(form, FOREIGN.subList(0, 1))
-                                .forEach(request -> expectRefusal("u", request));
-                    } else {
-                        expectNoLeak("u", form);
-                    }
-                });
+        forEachForm(form -> {
+            if (form.contains(KEY)) {
+                withForeignKeys(form, FOREIGN.subList(0, 1))
+                        .forEach(request -> expectRefusal("u", request));
+            } else {
+                expectNoLeak("u", form);
+            }
+        });
     }
 
     @Test
@@ -231,21 +223,20 @@ class EveryCommandTest extends WithUsers {
                 IntStream.range(0, 20)
                         .mapToObj(i -> "~many:" + i)
                         .collect(Collectors.joining(" ")));
-        forEachForm(
-                form -> {
-                    for (String request :
-                            form.contains(KEY) ? withForeignKeys(form, FOREIGN) : List.of(form)) {
-                        // The check of the request must foresee what the guard of the keys would
-                        // stop.
-                        List<String> replies =
-                                request.contains("other:") && !request.contains(FOREIGN.get(0))
-                                        ? List.of(ask("u", List.of(request)))
-                                        : replies("u", request);
-                        assertThat(replies)
-                                .as(request)
-                                .noneMatch(reply -> reply.contains("has reached a key"));
-                    }
-                });
+        forEachForm(form -> {
+            for (String request :
+                    form.contains(KEY) ? withForeignKeys(form, FOREIGN) : List.of(form)) {
+                // The check of the request must foresee what the guard of the keys would
+                // stop.
+                List<String> replies =
+                        request.contains("other:") && !request.contains(FOREIGN.get(0))
+                                ? List.of(ask("u", List.of(request)))
+                                : replies("u", request);
+                assertThat(replies)
+                        .as(request)
+                        .noneMatch(reply -> reply.contains("has reached a key"));
+            }
+        });
     }
 
     @Test
@@ -255,17 +246,16 @@ class EveryCommandTest extends WithUsers {
         for (String command : Commands.TABLE.names()) {
             forms(command).stream()
                     .flatMap(form -> withForeignKeys(form, FOREIGN).stream())
-                    .forEach(
-                            request -> {
-                                String reply = ask("u", List.of(request));
-                                if (!reply.startsWith("-")) {
-                                    assertThat(reply + admin.ask("dump app:k"))
-                                            .as(request)
-                                            .doesNotContain("secret");
-                                    admin.ask("del app:k " + String.join(" ", FOREIGN));
-                                    storeValues();
-                                }
-                            });
+                    .forEach(request -> {
+                        String reply = ask("u", List.of(request));
+                        if (!reply.startsWith("-")) {
+                            assertThat(reply + admin.ask("dump app:k"))
+                                    .as(request)
+                                    .doesNotContain("secret");
+                            admin.ask("del app:k " + String.join(" ", FOREIGN));
+                            storeValues();
+                        }
+                    });
         }
     }
 

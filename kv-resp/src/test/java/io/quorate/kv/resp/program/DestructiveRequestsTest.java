@@ -26,14 +26,13 @@ class DestructiveRequestsTest {
                 false,
                 List.of(new Unit.Watch(0, Text.bytes("watched"), Text.bytes("stamp"))),
                 Stream.of(commands)
-                        .map(
-                                command ->
-                                        new Unit.Step(
-                                                3,
-                                                new Request(
-                                                        Stream.of(command.split(" ", -1))
-                                                                .map(Text::bytes)
-                                                                .toList())))
+                        .map(command ->
+                                new Unit.Step(
+                                        3,
+                                        new Request(
+                                                Stream.of(command.split(" ", -1))
+                                                        .map(Text::bytes)
+                                                        .toList())))
                         .toList());
     }
 

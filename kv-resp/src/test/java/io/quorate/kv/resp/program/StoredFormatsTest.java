@@ -80,11 +80,10 @@ class StoredFormatsTest {
     void resultsRoundTrip(@ForAll @Size(max = 4) List<@Size(max = 3) List<byte[]>> replies) {
         List<UnitResult> results =
                 replies.stream()
-                        .map(
-                                each ->
-                                        new UnitResult(
-                                                List.of(UnitResult.Kind.values()).get(each.size()),
-                                                wrap(each)))
+                        .map(each ->
+                                new UnitResult(
+                                        List.of(UnitResult.Kind.values()).get(each.size()),
+                                        wrap(each)))
                         .toList();
         assertThat(UnitResult.decode(UnitResult.encode(results))).isEqualTo(results);
     }

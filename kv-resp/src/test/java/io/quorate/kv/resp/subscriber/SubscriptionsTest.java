@@ -52,12 +52,11 @@ class SubscriptionsTest {
         List<String> takeMessages() {
             List<String> messages =
                     frames.stream()
-                            .map(
-                                    frame ->
-                                            Text.of(frame.bytes())
-                                                    .replaceAll("[*>$]\\d+\r\n", "")
-                                                    .replace("\r\n", " ")
-                                                    .strip())
+                            .map(frame ->
+                                    Text.of(frame.bytes())
+                                            .replaceAll("[*>$]\\d+\r\n", "")
+                                            .replace("\r\n", " ")
+                                            .strip())
                             .toList();
             frames.clear();
             return messages;
@@ -146,10 +145,8 @@ class SubscriptionsTest {
         peers.forEach(peer -> peer.subscriber.close());
         assertThat(loops).noneMatch(Subscriptions::isListening);
         assertThat(peers)
-                .allMatch(
-                        peer ->
-                                peer.subscriber.heldBytes() == 0
-                                        && !peer.subscriber.isSubscribed());
+                .allMatch(peer ->
+                        peer.subscriber.heldBytes() == 0 && !peer.subscriber.isSubscribed());
     }
 
     private void publishAndCheck(
@@ -160,13 +157,12 @@ class SubscriptionsTest {
             Set<Subscription> model) {
         Bytes name = Text.bytes(channel);
         Bytes text = Text.bytes("text");
-        loops.forEach(
-                loop ->
-                        loop.onEvent(
-                                version,
-                                isShard
-                                        ? new Event.ShardMessage(name, text)
-                                        : new Event.Message(name, text)));
+        loops.forEach(loop ->
+                loop.onEvent(
+                        version,
+                        isShard
+                                ? new Event.ShardMessage(name, text)
+                                : new Event.Message(name, text)));
         List<Subscription> reached =
                 model.stream()
                         .filter(each -> each.covers(channel, isShard))

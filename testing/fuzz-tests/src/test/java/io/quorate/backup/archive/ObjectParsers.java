@@ -56,10 +56,9 @@ public final class ObjectParsers {
         return Parser.of(
                         () ->
                                 List.of(
-                                        Parser.unrefused(
-                                                () ->
-                                                        new LogObject(LOG, LOG.path(), COMMANDS)
-                                                                .encode(ID))),
+                                        Parser.unrefused(() ->
+                                                new LogObject(LOG, LOG.path(), COMMANDS)
+                                                        .encode(ID))),
                         input -> LogObject.decode(ID, LOG, input.toByteArray()))
                 .refusingWith(DamagedObjectException.class);
     }

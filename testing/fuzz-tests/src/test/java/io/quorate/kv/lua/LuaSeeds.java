@@ -99,7 +99,8 @@ final class LuaSeeds {
             loadstring(n); pcall(error, s); table.concat(t); table.maxn(t); unpack(t); table.sort(t); \
             table.remove(t, 1) and table.insert(t, 1, 1); cjson.encode(s); cjson.encode(t); \
             cjson.decode(n); pcall(cjson.decode, '"' .. s); cmsgpack.pack(s); cmsgpack.pack(t); \
-            pcall(cmsgpack.unpack, s); pcall(struct.unpack, 's', s); struct.size(w); tonumber(w); pcall(cjson.decode, w); loadstring(w)""";
+            pcall(cmsgpack.unpack, s); pcall(struct.unpack, 's', s); struct.size(w); tonumber(w); pcall(cjson.decode, w); loadstring(w)\
+            """;
 
     private static final String WORDS =
             """
@@ -110,7 +111,8 @@ final class LuaSeeds {
             __call __concat __eq __lt __le __add __unm __tostring __metatable coroutine.wrap \
             coroutine.yield coroutine.resume :rep( :gsub( :find( :format( :byte( table.sort \
             table.insert table.remove table.concat math. bit. struct. cjson. cmsgpack. %b %f[ %1 \
-            [^ .- () %99.99f %q \\u \\ud800 null c0 i16 !8""";
+            [^ .- () %99.99f %q \\u \\ud800 null c0 i16 !8\
+            """;
 
     private LuaSeeds() {}
 

@@ -157,12 +157,11 @@ public final class StateParsers {
                     KvCommand.Run bounded =
                             new KvCommand.Run(
                                     BoundedCall.ID, run.arguments(), run.limits(), List.of());
-                    return Parser.unrefused(
-                            () ->
-                                    List.of(
-                                            MergedCall.decode(run),
-                                            LimitedCall.callIn(run),
-                                            LimitedCall.callIn(bounded)));
+                    return Parser.unrefused(() ->
+                            List.of(
+                                    MergedCall.decode(run),
+                                    LimitedCall.callIn(run),
+                                    LimitedCall.callIn(bounded)));
                 });
     }
 

@@ -36,23 +36,21 @@ public final class BackupParsers {
                                 "one,two")
                         .encode();
         Bytes unhashed =
-                Fields.write(
-                        out -> {
-                            out.writeLong(BackupFormat.MAGIC);
-                            out.writeInt(BackupFormat.VERSION);
-                            Fields.bytes(out, Bytes.wrap(header));
-                            Samples.VALUE.writeTo(out);
-                        });
+                Fields.write(out -> {
+                    out.writeLong(BackupFormat.MAGIC);
+                    out.writeInt(BackupFormat.VERSION);
+                    Fields.bytes(out, Bytes.wrap(header));
+                    Samples.VALUE.writeTo(out);
+                });
         Bytes name = Fields.write(out -> out.writeUTF("default"));
         Bytes bundle =
-                Fields.write(
-                        out -> {
-                            out.writeLong(BackupFormat.MAGIC);
-                            out.writeInt(BackupFormat.BUNDLE_VERSION);
-                            name.concat(hashed(unhashed)).writeTo(out);
-                            out.writeShort(0);
-                            out.write(BackupFormat.newHash().digest(name.toByteArray()));
-                        });
+                Fields.write(out -> {
+                    out.writeLong(BackupFormat.MAGIC);
+                    out.writeInt(BackupFormat.BUNDLE_VERSION);
+                    name.concat(hashed(unhashed)).writeTo(out);
+                    out.writeShort(0);
+                    out.write(BackupFormat.newHash().digest(name.toByteArray()));
+                });
         return Parser.of(
                         () ->
                                 List.of(
@@ -91,16 +89,15 @@ public final class BackupParsers {
 
     public static Parser statesWithCommands() {
         Bytes seed =
-                Fields.write(
-                        out -> {
-                            StateWithCommands.Writer writer = new StateWithCommands.Writer(out);
-                            writer.restore(7, Parts.stream(Samples.VALUE));
-                            writer.apply(
-                                    List.of(
-                                            new Decision(8, 1, Samples.KEY),
-                                            new Decision(9, 1, Samples.VALUE)));
-                            writer.finish();
-                        });
+                Fields.write(out -> {
+                    StateWithCommands.Writer writer = new StateWithCommands.Writer(out);
+                    writer.restore(7, Parts.stream(Samples.VALUE));
+                    writer.apply(
+                            List.of(
+                                    new Decision(8, 1, Samples.KEY),
+                                    new Decision(9, 1, Samples.VALUE)));
+                    writer.finish();
+                });
         return Parser.ofRewriter(BackupParsers::rewrite, seed).refusingWith(IOException.class);
     }
 

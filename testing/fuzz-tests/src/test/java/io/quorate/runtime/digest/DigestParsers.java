@@ -73,13 +73,11 @@ public final class DigestParsers {
                                     Bytes.wrap(Files.readAllBytes(folder.resolve("diverged"))));
                         },
                         mark ->
-                                Parser.unrefused(
-                                        () ->
-                                                new DivergenceMark(
-                                                                Scratch.file("diverged", mark)
-                                                                        .getParent())
-                                                        .read()
-                                                        .orElseThrow()))
+                                Parser.unrefused(() ->
+                                        new DivergenceMark(
+                                                        Scratch.file("diverged", mark).getParent())
+                                                .read()
+                                                .orElseThrow()))
                 .withDamagedMax(100);
     }
 }

@@ -35,13 +35,12 @@ public final class CallParsers {
         return Parser.of(
                 CallParsers::callsAndAnswers,
                 input ->
-                        Parser.unrefused(
-                                () -> {
-                                    DirectTransport transport = new DirectTransport();
-                                    CompletableFuture<Bytes> answer = callOver(transport);
-                                    transport.receive(GROUP, Parts.kind(input), Parts.body(input));
-                                    return answer;
-                                }));
+                        Parser.unrefused(() -> {
+                            DirectTransport transport = new DirectTransport();
+                            CompletableFuture<Bytes> answer = callOver(transport);
+                            transport.receive(GROUP, Parts.kind(input), Parts.body(input));
+                            return answer;
+                        }));
     }
 
     private static CompletableFuture<Bytes> callOver(Transport transport) {
@@ -67,11 +66,10 @@ public final class CallParsers {
             seeds.add(
                     Parts.prefixed(
                             2,
-                            Fields.write(
-                                    out -> {
-                                        out.writeLong(1);
-                                        ErrorCodec.write(error, out);
-                                    })));
+                            Fields.write(out -> {
+                                out.writeLong(1);
+                                ErrorCodec.write(error, out);
+                            })));
         }
         return seeds;
     }
@@ -89,14 +87,13 @@ public final class CallParsers {
                     return sentOver(transport);
                 },
                 input ->
-                        Parser.unrefused(
-                                () -> {
-                                    DirectTransport transport = new DirectTransport();
-                                    ForwardLink link = linkOver(transport);
-                                    link.listen(link::send);
-                                    transport.receive(GROUP, Parts.kind(input), Parts.body(input));
-                                    return transport;
-                                }));
+                        Parser.unrefused(() -> {
+                            DirectTransport transport = new DirectTransport();
+                            ForwardLink link = linkOver(transport);
+                            link.listen(link::send);
+                            transport.receive(GROUP, Parts.kind(input), Parts.body(input));
+                            return transport;
+                        }));
     }
 
     private static ForwardLink linkOver(Transport transport) {

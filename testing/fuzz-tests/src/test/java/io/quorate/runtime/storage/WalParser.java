@@ -89,11 +89,10 @@ public final class WalParser {
     private static Bytes withRawOutlines(Bytes image) {
         return Parts.join(
                 Parts.split(image).stream()
-                        .map(
-                                part ->
-                                        Parts.kind(part) == 'o'
-                                                ? Parts.prefixed('O', Parts.body(part))
-                                                : part)
+                        .map(part ->
+                                Parts.kind(part) == 'o'
+                                        ? Parts.prefixed('O', Parts.body(part))
+                                        : part)
                         .toList());
     }
 
@@ -165,14 +164,9 @@ public final class WalParser {
         @Override
         public List<Setting> settings() {
             return Stream.of(WalStorageProvider.SEGMENT_BYTES, WalStorageProvider.BATCH_BYTES)
-                    .map(
-                            key ->
-                                    Setting.size(
-                                            key,
-                                            LogImage.SEGMENT_BYTES,
-                                            1,
-                                            LogImage.SEGMENT_BYTES,
-                                            key))
+                    .map(key ->
+                            Setting.size(
+                                    key, LogImage.SEGMENT_BYTES, 1, LogImage.SEGMENT_BYTES, key))
                     .toList();
         }
     }

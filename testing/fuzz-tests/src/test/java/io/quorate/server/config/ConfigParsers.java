@@ -98,19 +98,15 @@ public final class ConfigParsers {
         // A comment with this name makes the reader look at the path in front of it.
         Parser.required(
                 Optional.of(content)
-                        .filter(
-                                text ->
-                                        !text.toUtf8()
-                                                .replace("\0", "")
-                                                .contains("/quorate.toml")));
+                        .filter(text ->
+                                !text.toUtf8().replace("\0", "").contains("/quorate.toml")));
         Path file = Scratch.file("config", content);
         return checked(
-                Parser.unrefused(
-                        () -> {
-                            ConfigSources sources = new ConfigSources(SCHEMA, protocol, Map.of());
-                            sources.readFile(file);
-                            return READER.read(file, Map.of(), confined(sources), protocol);
-                        }));
+                Parser.unrefused(() -> {
+                    ConfigSources sources = new ConfigSources(SCHEMA, protocol, Map.of());
+                    sources.readFile(file);
+                    return READER.read(file, Map.of(), confined(sources), protocol);
+                }));
     }
 
     /** Each line is the argument of a {@code --set}. */
@@ -132,17 +128,14 @@ public final class ConfigParsers {
                                                             : OWN.replace(
                                                                     "\"paxos\"", "\"raft\"")));
                             return checked(
-                                    Parser.unrefused(
-                                            () -> {
-                                                ConfigSources sources =
-                                                        new ConfigSources(
-                                                                SCHEMA,
-                                                                ClientProtocols.MAIN,
-                                                                Map.of());
-                                                sources.readSets(sets);
-                                                sets.addAll(confined(sources));
-                                                return READER.read(file, Map.of(), sets);
-                                            }));
+                                    Parser.unrefused(() -> {
+                                        ConfigSources sources =
+                                                new ConfigSources(
+                                                        SCHEMA, ClientProtocols.MAIN, Map.of());
+                                        sources.readSets(sets);
+                                        sets.addAll(confined(sources));
+                                        return READER.read(file, Map.of(), sets);
+                                    }));
                         })
                 .withDamagedMax(40);
     }

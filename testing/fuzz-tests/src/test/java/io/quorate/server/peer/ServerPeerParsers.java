@@ -62,19 +62,17 @@ public final class ServerPeerParsers {
         return Parser.of(
                         () -> List.of(Bytes.wrap(batch.build().toByteArray())),
                         payload ->
-                                Parser.unrefused(
-                                        () -> {
-                                            Tunnels tunnels =
-                                                    new Tunnels(
-                                                            new LoneNetwork(),
-                                                            (destination, tunnel) ->
-                                                                    Optional.of("refused"),
-                                                            SCHEDULER);
-                                            tunnels.receive(SELF, true, payload);
-                                            tunnels.receive(SELF, false, payload);
-                                            tunnels.close();
-                                            return tunnels;
-                                        }))
+                                Parser.unrefused(() -> {
+                                    Tunnels tunnels =
+                                            new Tunnels(
+                                                    new LoneNetwork(),
+                                                    (destination, tunnel) -> Optional.of("refused"),
+                                                    SCHEDULER);
+                                    tunnels.receive(SELF, true, payload);
+                                    tunnels.receive(SELF, false, payload);
+                                    tunnels.close();
+                                    return tunnels;
+                                }))
                 .withDamagedMax(1_000);
     }
 
@@ -83,54 +81,47 @@ public final class ServerPeerParsers {
         return Parser.of(
                         () ->
                                 Stream.of(KvMethod.WRITE, KvMethod.GET, KvMethod.WATCH)
-                                        .flatMap(
-                                                method ->
-                                                        Stream.of(
-                                                                forwarded(
-                                                                        method.name(),
-                                                                        method.request()),
-                                                                forwarded(
-                                                                        "Batch", method.request())))
+                                        .flatMap(method ->
+                                                Stream.of(
+                                                        forwarded(method.name(), method.request()),
+                                                        forwarded("Batch", method.request())))
                                         .toList(),
                         body ->
-                                Parser.unrefused(
-                                        () -> {
-                                            DirectTransport transport = new DirectTransport();
-                                            PeerForwarding forwarding =
-                                                    new PeerForwarding(
-                                                            CONFIG,
-                                                            0,
-                                                            transport,
-                                                            directory(transport),
-                                                            SCHEDULER);
-                                            forwarding.serve(
-                                                    new PeerForwarding.Services(
-                                                            new EmptyService(),
-                                                            new EmptyService(),
-                                                            new EmptyService()));
-                                            forwarding.start();
-                                            transport.receive(
-                                                    ReservedGroups.FORWARDED_CALLS,
+                                Parser.unrefused(() -> {
+                                    DirectTransport transport = new DirectTransport();
+                                    PeerForwarding forwarding =
+                                            new PeerForwarding(
+                                                    CONFIG,
                                                     0,
-                                                    Fields.write(
-                                                            out -> {
-                                                                out.writeLong(1);
-                                                                out.writeLong(1);
-                                                                Fields.bytes(out, body);
-                                                            }));
-                                            return transport;
-                                        }))
+                                                    transport,
+                                                    directory(transport),
+                                                    SCHEDULER);
+                                    forwarding.serve(
+                                            new PeerForwarding.Services(
+                                                    new EmptyService(),
+                                                    new EmptyService(),
+                                                    new EmptyService()));
+                                    forwarding.start();
+                                    transport.receive(
+                                            ReservedGroups.FORWARDED_CALLS,
+                                            0,
+                                            Fields.write(out -> {
+                                                out.writeLong(1);
+                                                out.writeLong(1);
+                                                Fields.bytes(out, body);
+                                            }));
+                                    return transport;
+                                }))
                 .withDamagedMax(1_000);
     }
 
     private static Bytes forwarded(String name, Message type) {
-        return Fields.write(
-                out -> {
-                    out.writeLong(directory(new DirectTransport()).ownBoot());
-                    out.writeLong(0);
-                    Parts.prefixed(name.length(), Bytes.utf8(name)).writeTo(out);
-                    Samples.messagesLike(type).get(0).writeTo(out);
-                });
+        return Fields.write(out -> {
+            out.writeLong(directory(new DirectTransport()).ownBoot());
+            out.writeLong(0);
+            Parts.prefixed(name.length(), Bytes.utf8(name)).writeTo(out);
+            Samples.messagesLike(type).get(0).writeTo(out);
+        });
     }
 
     public static Parser nodeInfos() {

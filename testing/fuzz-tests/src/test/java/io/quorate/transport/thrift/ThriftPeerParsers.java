@@ -49,11 +49,9 @@ public final class ThriftPeerParsers {
                                         batch ->
                                                 Parts.prefixed(
                                                         0,
-                                                        frame(
-                                                                peer ->
-                                                                        peer.deliver(
-                                                                                new EnvelopeBatch(
-                                                                                        batch)))),
+                                                        frame(peer ->
+                                                                peer.deliver(
+                                                                        new EnvelopeBatch(batch)))),
                                         ThriftPeerParsers::read))
                 .refusingWith(TException.class)
                 .orWith(EOFException.class)

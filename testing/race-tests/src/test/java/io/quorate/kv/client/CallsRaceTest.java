@@ -31,14 +31,9 @@ class CallsRaceTest {
                 () -> {
                     AtomicInteger port = new AtomicInteger(1);
                     FakeCluster cluster =
-                            new FakeCluster(
-                                    () ->
-                                            new FakeConnection(
-                                                    request ->
-                                                            redirect(
-                                                                    "localhost:"
-                                                                            + port
-                                                                                    .incrementAndGet())));
+                            new FakeCluster(() ->
+                                    new FakeConnection(request ->
+                                            redirect("localhost:" + port.incrementAndGet())));
                     AtomicReference<CompletableFuture<?>> call = new AtomicReference<>();
                     concurrently(
                             () -> {

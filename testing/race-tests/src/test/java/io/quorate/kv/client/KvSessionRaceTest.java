@@ -75,10 +75,8 @@ class KvSessionRaceTest {
 
         KvSession session() {
             return new KvSession(
-                    new FakeCluster(
-                                    () ->
-                                            new FakeConnection(
-                                                    request -> write((WriteRequest) request)))
+                    new FakeCluster(() ->
+                            new FakeConnection(request -> write((WriteRequest) request)))
                             .calls,
                     Duration.ofMinutes(1));
         }

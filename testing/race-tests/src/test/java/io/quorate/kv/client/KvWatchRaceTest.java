@@ -27,16 +27,14 @@ class KvWatchRaceTest {
                 () -> {
                     Queue<RecordingStream> streams = new ConcurrentLinkedQueue<>();
                     FakeCluster cluster =
-                            new FakeCluster(
-                                    () ->
-                                            new FakeConnection(
-                                                    request -> new CompletableFuture<>(),
-                                                    (request, replies, sink) -> {
-                                                        RecordingStream stream =
-                                                                new RecordingStream();
-                                                        streams.add(stream);
-                                                        return stream;
-                                                    }));
+                            new FakeCluster(() ->
+                                    new FakeConnection(
+                                            request -> new CompletableFuture<>(),
+                                            (request, replies, sink) -> {
+                                                RecordingStream stream = new RecordingStream();
+                                                streams.add(stream);
+                                                return stream;
+                                            }));
                     KvWatch watch = new KvWatch(cluster.calls, "default", Bytes.EMPTY, 1);
                     concurrently(
                             () ->

@@ -99,13 +99,12 @@ class ScanPagesRaceTest {
         final ManualLoop network = new ManualLoop();
         final Queue<Served> streams = new ConcurrentLinkedQueue<>();
         final FakeCluster cluster =
-                new FakeCluster(
-                        () ->
-                                new FakeConnection(
-                                        request ->
-                                                CompletableFuture.completedFuture(
-                                                        KvMethod.READ_VERSION.reply()),
-                                        this::open));
+                new FakeCluster(() ->
+                        new FakeConnection(
+                                request ->
+                                        CompletableFuture.completedFuture(
+                                                KvMethod.READ_VERSION.reply()),
+                                this::open));
         final ScanPages pages =
                 new ScanPages(
                         cluster.calls,

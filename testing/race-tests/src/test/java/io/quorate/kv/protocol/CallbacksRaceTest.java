@@ -30,12 +30,11 @@ class CallbacksRaceTest {
                     Runnable followUp = () -> run.add("first");
                     concurrently(
                             () -> {
-                                callbacks.add(
-                                        () -> {
-                                            if (!Callbacks.afterwards(followUp)) {
-                                                followUp.run();
-                                            }
-                                        });
+                                callbacks.add(() -> {
+                                    if (!Callbacks.afterwards(followUp)) {
+                                        followUp.run();
+                                    }
+                                });
                                 callbacks.wake();
                             },
                             () -> {
@@ -88,11 +87,10 @@ class CallbacksRaceTest {
                             new Callbacks(nanos::get, threads, check -> timer.after(1, check));
                     CompletableFuture<Void> blocked = new CompletableFuture<>();
                     CompletableFuture<Void> released = new CompletableFuture<>();
-                    callbacks.add(
-                            () -> {
-                                blocked.complete(null);
-                                released.join();
-                            });
+                    callbacks.add(() -> {
+                        blocked.complete(null);
+                        released.join();
+                    });
                     callbacks.add(() -> released.complete(null));
                     concurrently(() -> callbacks.wake(), () -> timer.advance(1));
                     blocked.join();

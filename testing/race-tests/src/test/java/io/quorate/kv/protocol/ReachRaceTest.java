@@ -26,11 +26,10 @@ class ReachRaceTest {
                     AtomicInteger pings = new AtomicInteger();
                     Reach reach =
                             new Reach(
-                                    new FakeConnection(
-                                            ping -> {
-                                                pings.incrementAndGet();
-                                                return new CompletableFuture<>();
-                                            }),
+                                    new FakeConnection(ping -> {
+                                        pings.incrementAndGet();
+                                        return new CompletableFuture<>();
+                                    }),
                                     probe -> {});
                     concurrently(
                             () -> reach.unanswered(false),

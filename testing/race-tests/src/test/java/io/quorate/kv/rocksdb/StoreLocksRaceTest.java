@@ -29,13 +29,11 @@ class StoreLocksRaceTest {
                 () -> {
                     closeBeside((locks, use) -> locks.read(use));
                     closeBeside((locks, use) -> locks.write(use));
-                    closeBeside(
-                            (locks, use) ->
-                                    locks.withFixedFamilies(
-                                            () -> {
-                                                locks.requireOpen();
-                                                return use.run();
-                                            }));
+                    closeBeside((locks, use) ->
+                            locks.withFixedFamilies(() -> {
+                                locks.requireOpen();
+                                return use.run();
+                            }));
                 });
     }
 
@@ -53,21 +51,19 @@ class StoreLocksRaceTest {
                     concurrently(
                             () -> {
                                 try {
-                                    locks.write(
-                                            () -> {
-                                                writes.end();
-                                                throw new IOException("the disk has failed");
-                                            });
+                                    locks.write(() -> {
+                                        writes.end();
+                                        throw new IOException("the disk has failed");
+                                    });
                                 } catch (UncheckedIOException expected) {
                                     return;
                                 }
                             },
                             () ->
-                                    locks.writeUnlessFailed(
-                                            () -> {
-                                                writes.add("write");
-                                                return Optional.empty();
-                                            }));
+                                    locks.writeUnlessFailed(() -> {
+                                        writes.add("write");
+                                        return Optional.empty();
+                                    }));
                     check(writes.hasEnded(), "the failed write is the last");
                 });
     }

@@ -93,12 +93,11 @@ class VersionedStoreRaceTest {
 
     private static void readHistory(VersionedStore store) {
         store.appliedChanges(new ChangeQuery(FAMILY, KEY, 3))
-                .ifPresent(
-                        page ->
-                                check(
-                                        page.changes().size() == page.throughVersion() - 2
-                                                && page.throughVersion() <= store.version(),
-                                        "a page has exactly the stored changes"));
+                .ifPresent(page ->
+                        check(
+                                page.changes().size() == page.throughVersion() - 2
+                                        && page.throughVersion() <= store.version(),
+                                "a page has exactly the stored changes"));
         try {
             check(number(store.get(FAMILY, KEY, 2)) == 2, "an old version does not change");
         } catch (KvException e) {

@@ -40,12 +40,11 @@ class LanesRaceTest {
         AtomicBoolean isLate = new AtomicBoolean();
         CompletableFuture<Void> begun = new CompletableFuture<>();
         CompletableFuture<Void> ended = new CompletableFuture<>();
-        lanes.apply(
-                () -> {
-                    begun.complete(null);
-                    isLate.set(isClosed.get());
-                    ended.complete(null);
-                });
+        lanes.apply(() -> {
+            begun.complete(null);
+            isLate.set(isClosed.get());
+            ended.complete(null);
+        });
         concurrently(
                 () -> {
                     lanes.loopAfter(1, () -> {});

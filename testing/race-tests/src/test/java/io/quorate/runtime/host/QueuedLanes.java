@@ -31,11 +31,10 @@ public final class QueuedLanes implements Lanes {
     @Override
     public void loopAfter(long delayNanos, Runnable task) {
         long due = nanos + delayNanos;
-        timers.execute(
-                () -> {
-                    nanos = Math.max(nanos, due);
-                    loopHere(task);
-                });
+        timers.execute(() -> {
+            nanos = Math.max(nanos, due);
+            loopHere(task);
+        });
     }
 
     @Override

@@ -43,11 +43,9 @@ class ReplicaEngineRaceTest {
                                     engine.explain();
                                 },
                                 () ->
-                                        Burst.run(
-                                                () ->
-                                                        requests.add(
-                                                                engine.proposeAll(
-                                                                        List.of(Bytes.EMPTY)))),
+                                        Burst.run(() ->
+                                                requests.add(
+                                                        engine.proposeAll(List.of(Bytes.EMPTY)))),
                                 () -> {
                                     engine.close();
                                     atClose.set(state.batches.get());

@@ -54,11 +54,10 @@ class PeerOutboxRaceTest {
                                 outbox.add(message(2));
                             },
                             () ->
-                                    Burst.run(
-                                            () -> {
-                                                outbox.add(message(3));
-                                                outbox.add(message(4));
-                                            }));
+                                    Burst.run(() -> {
+                                        outbox.add(message(3));
+                                        outbox.add(message(4));
+                                    }));
                     network.deliveries.runAll();
                     check(
                             groups.size() == 4 && groups.containsAll(List.of(1, 2, 3, 4)),

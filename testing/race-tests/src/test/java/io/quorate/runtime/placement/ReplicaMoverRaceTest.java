@@ -75,11 +75,10 @@ class ReplicaMoverRaceTest {
             if (calls.incrementAndGet() > 1) {
                 hasOverlapped = true;
             }
-            return answers.later(
-                    () -> {
-                        holding = Holding.NOTHING;
-                        return calls.decrementAndGet();
-                    });
+            return answers.later(() -> {
+                holding = Holding.NOTHING;
+                return calls.decrementAndGet();
+            });
         }
 
         @Override

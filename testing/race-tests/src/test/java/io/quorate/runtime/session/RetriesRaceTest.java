@@ -83,10 +83,9 @@ class RetriesRaceTest {
                     Schedules.Action wait =
                             () ->
                                     results.add(
-                                            polls.until(
-                                                    nanos ->
-                                                            Optional.of(nanos)
-                                                                    .filter(waited -> waited > 0)));
+                                            polls.until(nanos ->
+                                                    Optional.of(nanos)
+                                                            .filter(waited -> waited > 0)));
                     wait.run();
                     concurrently(wait, lanes.timers::runAll);
                     lanes.timers.runAll();

@@ -42,11 +42,10 @@ class SubmitterRaceTest {
                     concurrently(
                             () -> world.submit("a"),
                             () ->
-                                    Burst.run(
-                                            () -> {
-                                                world.submit("b");
-                                                world.submit("c");
-                                            }),
+                                    Burst.run(() -> {
+                                        world.submit("b");
+                                        world.submit("c");
+                                    }),
                             world.engine.requests::runAll);
                     world.checkAllApplied();
                 });
@@ -113,11 +112,10 @@ class SubmitterRaceTest {
         void checkAllApplied() {
             settle();
             check(state.commands.size() == results.size(), "each is applied once");
-            results.forEach(
-                    (command, result) ->
-                            check(
-                                    command.equals(result.toCompletableFuture().getNow(null)),
-                                    "it has its own result"));
+            results.forEach((command, result) ->
+                    check(
+                            command.equals(result.toCompletableFuture().getNow(null)),
+                            "it has its own result"));
         }
 
         /** Runs no timer, whose flush would hide a lost wake-up. */

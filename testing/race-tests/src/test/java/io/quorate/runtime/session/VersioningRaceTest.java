@@ -173,14 +173,12 @@ class VersioningRaceTest {
 
         void checkAllStamped() {
             while (engine.requests.runNext() || lanes.timers.runNext()) {}
-            results.forEach(
-                    result ->
-                            check(
-                                    result.toCompletableFuture().getNow(null)
-                                                    instanceof ProposalResult.Decided decided
-                                            && Long.parseLong(decided.result().toUtf8())
-                                                    >= NOW_MILLIS,
-                                    "it is applied with the leader's time"));
+            results.forEach(result ->
+                    check(
+                            result.toCompletableFuture().getNow(null)
+                                            instanceof ProposalResult.Decided decided
+                                    && Long.parseLong(decided.result().toUtf8()) >= NOW_MILLIS,
+                            "it is applied with the leader's time"));
         }
     }
 }

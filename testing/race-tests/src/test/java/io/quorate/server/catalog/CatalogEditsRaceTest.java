@@ -31,10 +31,9 @@ class CatalogEditsRaceTest {
                     AtomicInteger answered = new AtomicInteger();
                     Action editor =
                             () ->
-                                    edits.add(
-                                                    catalog ->
-                                                            catalog.addNamespaces(
-                                                                    Namespace.getDefaultInstance()))
+                                    edits.add(catalog ->
+                                                    catalog.addNamespaces(
+                                                            Namespace.getDefaultInstance()))
                                             .thenRun(answered::incrementAndGet);
                     editor.run();
                     concurrently(editor, store.writes::give);

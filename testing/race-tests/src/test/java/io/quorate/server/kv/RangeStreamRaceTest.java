@@ -142,13 +142,12 @@ class RangeStreamRaceTest {
             return new HeldVersion() {
                 @Override
                 public CompletionStage<RangeResult> range(RangeQuery query) {
-                    return reads.later(
-                            () -> {
-                                if (holds.get() == 0) {
-                                    throw new IllegalStateException("the view is closed");
-                                }
-                                return part(query);
-                            });
+                    return reads.later(() -> {
+                        if (holds.get() == 0) {
+                            throw new IllegalStateException("the view is closed");
+                        }
+                        return part(query);
+                    });
                 }
 
                 @Override

@@ -35,10 +35,8 @@ class TunnelEndRaceTest {
                             () -> {
                                 lock.run(() -> end.receive(message("a")));
                                 lock.run(() -> end.receive(message("b")));
-                                lock.run(
-                                        () ->
-                                                end.receive(
-                                                        Frame.newBuilder().setClose(true).build()));
+                                lock.run(() ->
+                                        end.receive(Frame.newBuilder().setClose(true).build()));
                             },
                             () -> {
                                 end.setReading(false);

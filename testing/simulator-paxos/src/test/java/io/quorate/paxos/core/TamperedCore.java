@@ -205,14 +205,13 @@ public final class TamperedCore extends WitnessedCore {
         if (message instanceof Values values && bug == PaxosBug.LOWEST_BALLOT_WINS) {
             List<Item> items = new ArrayList<>();
             values.items()
-                    .forEach(
-                            item ->
-                                    items.add(
-                                            new Item(
-                                                    item.slot(),
-                                                    MIRROR - item.ballot(),
-                                                    item.era(),
-                                                    item.value())));
+                    .forEach(item ->
+                            items.add(
+                                    new Item(
+                                            item.slot(),
+                                            MIRROR - item.ballot(),
+                                            item.era(),
+                                            item.value())));
             return new Values(values.ballot(), items);
         }
         return message;

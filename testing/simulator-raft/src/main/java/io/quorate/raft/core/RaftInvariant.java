@@ -144,11 +144,10 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
     private void checkVotes(NodeId leader, RaftNode core, ClusterView<RaftMessage> cluster) {
         if (!core.configuration()
                 .quorum()
-                .isReachedBy(
-                        voter ->
-                                voter.equals(leader)
-                                        || votedTerms.getOrDefault(voter, 0L) >= core.term()
-                                        || hasDiedAfterVoting(voter, core.term(), cluster))) {
+                .isReachedBy(voter ->
+                        voter.equals(leader)
+                                || votedTerms.getOrDefault(voter, 0L) >= core.term()
+                                || hasDiedAfterVoting(voter, core.term(), cluster))) {
             throw broken(
                     "election safety: node "
                             + leader

@@ -75,13 +75,12 @@ final class NodeProcess extends ComputerProcess implements ReplicaStart.Host<Nod
     // ---- starting and stopping ----
 
     void start() {
-        boot(
-                () ->
-                        ReplicaStart.begin(
-                                        this,
-                                        new ReplicaStart.Environment(
-                                                newLanes()::loop, this::newLanes, world::newId))
-                                .whenComplete((started, failure) -> onStarted(failure)));
+        boot(() ->
+                ReplicaStart.begin(
+                                this,
+                                new ReplicaStart.Environment(
+                                        newLanes()::loop, this::newLanes, world::newId))
+                        .whenComplete((started, failure) -> onStarted(failure)));
     }
 
     private void onStarted(@Nullable Throwable failure) {

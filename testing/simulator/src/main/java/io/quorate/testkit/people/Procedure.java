@@ -101,19 +101,11 @@ final class Procedure {
 
     private void ask(NodeReplica leader) {
         asked = leader;
-        leader.run(
-                () ->
-                        steps.getFirst()
-                                .tryAt(leader)
-                                .whenComplete(
-                                        (then, failure) ->
-                                                world.fleet()
-                                                        .after(
-                                                                0,
-                                                                () ->
-                                                                        onAnswer(
-                                                                                leader, then,
-                                                                                failure))));
+        leader.run(() ->
+                steps.getFirst()
+                        .tryAt(leader)
+                        .whenComplete((then, failure) ->
+                                world.fleet().after(0, () -> onAnswer(leader, then, failure))));
     }
 
     private void onAnswer(NodeReplica from, Runnable then, @Nullable Throwable failure) {
@@ -136,11 +128,10 @@ final class Procedure {
 
     private CompletionStage<Runnable> startBeside(NodeReplica leader, Member.Role listedAs) {
         List<Member> list = Lists.with(membersAt(leader).members(), node.id(), listedAs);
-        return CompletableFuture.completedFuture(
-                () -> {
-                    node.configure(node.site().config(node.id(), list));
-                    node.start();
-                });
+        return CompletableFuture.completedFuture(() -> {
+            node.configure(node.site().config(node.id(), list));
+            node.start();
+        });
     }
 
     private Step becomes(Member.Role role) {
@@ -173,11 +164,10 @@ final class Procedure {
         }
         List<Member> members =
                 Lists.with(membersAt(leader).members(), node.id(), Member.Role.VOTER);
-        return CompletableFuture.completedFuture(
-                () -> {
-                    node.configure(node.site().config(node.id(), members));
-                    restartWith(lostFolder());
-                });
+        return CompletableFuture.completedFuture(() -> {
+            node.configure(node.site().config(node.id(), members));
+            restartWith(lostFolder());
+        });
     }
 
     /** The node's folder if that is outdated, or else an older copy or an empty one. */

@@ -93,11 +93,10 @@ record Recovery(PeopleWorld world, Site site) {
         Membership members = leader.engine().status().membership();
         return site.nodesOf(leader.lineage()).stream()
                 .filter(node -> members.contains(node.id()))
-                .allMatch(
-                        node ->
-                                node.running()
-                                        .filter(process -> process.tally().count() > commands)
-                                        .isPresent());
+                .allMatch(node ->
+                        node.running()
+                                .filter(process -> process.tally().count() > commands)
+                                .isPresent());
     }
 
     private void replaceLostNode(Lineage lineage) {
@@ -106,11 +105,10 @@ record Recovery(PeopleWorld world, Site site) {
                 .map(member -> site.node(member.id()))
                 .filter(node -> !intact.contains(node))
                 .findFirst()
-                .ifPresent(
-                        node ->
-                                await(
-                                        node + " is replaced",
-                                        Procedure.replace(world, node, lineage)::isDone));
+                .ifPresent(node ->
+                        await(
+                                node + " is replaced",
+                                Procedure.replace(world, node, lineage)::isDone));
     }
 
     /** A new storage waits for a majority of its list, in which learners count too. */

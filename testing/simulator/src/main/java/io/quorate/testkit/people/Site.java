@@ -109,11 +109,10 @@ final class Site {
     String explain() {
         return nodes.stream()
                 .filter(Node::isWanted)
-                .map(
-                        node ->
-                                node
-                                        + (node.isIntact() ? ": " : ", outdated: ")
-                                        + node.running().map(NodeReplica::explain).orElse("down"))
+                .map(node ->
+                        node
+                                + (node.isIntact() ? ": " : ", outdated: ")
+                                + node.running().map(NodeReplica::explain).orElse("down"))
                 .collect(Collectors.joining("; "));
     }
 

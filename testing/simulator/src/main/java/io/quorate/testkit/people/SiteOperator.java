@@ -50,11 +50,8 @@ final class SiteOperator {
             }
             world.software().all().stream()
                     .skip(1)
-                    .forEach(
-                            next ->
-                                    later(
-                                            1_000 * MILLI,
-                                            () -> changeEngine(site, next.provider().name())));
+                    .forEach(next ->
+                            later(1_000 * MILLI, () -> changeEngine(site, next.provider().name())));
             if (site.rule() == FoundingRule.MANUAL) {
                 fleet.after(500 * MILLI, () -> requestFirstFounding(site));
             }

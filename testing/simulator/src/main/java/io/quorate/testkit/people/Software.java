@@ -74,12 +74,8 @@ record Software(List<PeopleSimulation.Engine> all, boolean isServer, boolean tak
                 node,
                 stored ->
                         stored.enginesByLog().keySet().stream()
-                                .anyMatch(
-                                        log ->
-                                                stored.storage()
-                                                        .snapshots(log)
-                                                        .current()
-                                                        .isPresent()));
+                                .anyMatch(log ->
+                                        stored.storage().snapshots(log).current().isPresent()));
     }
 
     /** Whether the folder is marked as the replacement of a lost one. */
@@ -88,10 +84,9 @@ record Software(List<PeopleSimulation.Engine> all, boolean isServer, boolean tak
                 node,
                 stored ->
                         stored.enginesByLog().keySet().stream()
-                                .anyMatch(
-                                        log ->
-                                                Incarnations.known(stored.storage().note(log))
-                                                        .isReplacement()));
+                                .anyMatch(log ->
+                                        Incarnations.known(stored.storage().note(log))
+                                                .isReplacement()));
     }
 
     /** Tests a copy of the node's folder; false if that does not open. */

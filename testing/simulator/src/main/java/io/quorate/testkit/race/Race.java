@@ -216,15 +216,14 @@ public final class Race<M> {
     private void happen(Happening happening) {
         Optional<Runner> meant =
                 happening.node() == 0 ? leader() : Optional.of(runner(happening.node()));
-        meant.ifPresent(
-                runner -> {
-                    switch (happening.what()) {
-                        case DIES -> runner.die();
-                        case FALLS_SILENT -> runner.fallSilent();
-                        case STARTS -> runner.start();
-                        case REPLACES -> replaceVoters(runner);
-                    }
-                });
+        meant.ifPresent(runner -> {
+            switch (happening.what()) {
+                case DIES -> runner.die();
+                case FALLS_SILENT -> runner.fallSilent();
+                case STARTS -> runner.start();
+                case REPLACES -> replaceVoters(runner);
+            }
+        });
     }
 
     private void replaceVoters(Runner runner) {

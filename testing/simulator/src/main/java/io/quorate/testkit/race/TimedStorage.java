@@ -39,14 +39,13 @@ record TimedStorage(Storage instant, Consumer<Runnable> afterSync) implements St
         private void sync() {
             long covered = appended;
             isSyncing = true;
-            afterSync.accept(
-                    () -> {
-                        isSyncing = false;
-                        if (appended > covered) {
-                            sync();
-                        }
-                        listener.durable(covered);
-                    });
+            afterSync.accept(() -> {
+                isSyncing = false;
+                if (appended > covered) {
+                    sync();
+                }
+                listener.durable(covered);
+            });
         }
 
         @Override

@@ -50,12 +50,11 @@ public final class Facts {
     /** Calls {@code action} for all facts with this kind of key, in no particular order. */
     public <K extends Record, W> void forEach(
             Class<K> keys, Class<W> values, BiConsumer<K, W> action) {
-        known.forEach(
-                (key, value) -> {
-                    if (keys.isInstance(key)) {
-                        action.accept(keys.cast(key), values.cast(value));
-                    }
-                });
+        known.forEach((key, value) -> {
+            if (keys.isInstance(key)) {
+                action.accept(keys.cast(key), values.cast(value));
+            }
+        });
     }
 
     @Override

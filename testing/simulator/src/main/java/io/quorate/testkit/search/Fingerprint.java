@@ -146,11 +146,10 @@ final class Fingerprint {
                 addAll(set);
             } else if (object instanceof SortedMap<?, ?> map) {
                 hash.add(9).add(map.size());
-                map.forEach(
-                        (key, value) -> {
-                            add(key);
-                            add(value);
-                        });
+                map.forEach((key, value) -> {
+                    add(key);
+                    add(value);
+                });
             } else if (object instanceof Map<?, ?> map) {
                 addUnordered(map.entrySet());
             } else if (object instanceof Collection<?> collection) {

@@ -128,10 +128,8 @@ final class ChangingEngines implements EngineExtension {
     public Consumer<Membership> onMembershipRequested(Group group) {
         Optional<Generation> requestedIn = group.generations().generation();
         return members ->
-                requestedIn.ifPresent(
-                        generation ->
-                                confirmed.merge(
-                                        generation.number(), members, ChangingEngines::newer));
+                requestedIn.ifPresent(generation ->
+                        confirmed.merge(generation.number(), members, ChangingEngines::newer));
     }
 
     private static Membership newer(Membership one, Membership other) {
@@ -219,10 +217,9 @@ final class ChangingEngines implements EngineExtension {
         EngineChange change = EngineChange.to(next).without(leavesOutStopped ? stopped : Set.of());
         at.log("is asked for engine " + next + "; members left out: ", change.without().size());
         changes.count("asked");
-        at.run(
-                () ->
-                        engine.changeEngine(change)
-                                .whenComplete((done, failure) -> onCompleted(at, failure)));
+        at.run(() ->
+                engine.changeEngine(change)
+                        .whenComplete((done, failure) -> onCompleted(at, failure)));
     }
 
     /**

@@ -97,11 +97,9 @@ final class CheckLoad {
     boolean haveAllCaughtUp() {
         return cluster.nodes().stream()
                 .map(SimNode::process)
-                .allMatch(
-                        process ->
-                                process != null
-                                        && process.machineState().position()
-                                                >= oracle.lastCommand());
+                .allMatch(process ->
+                        process != null
+                                && process.machineState().position() >= oracle.lastCommand());
     }
 
     void stop() {

@@ -98,13 +98,9 @@ final class OperationCheck {
         group.leader()
                 .map(node)
                 .filter(any -> !cluster.world().isBroken())
-                .map(
-                        leader ->
-                                new OperationCheck(
-                                        cluster,
-                                        load,
-                                        leader,
-                                        group.voters().stream().map(node).toList()))
+                .map(leader ->
+                        new OperationCheck(
+                                cluster, load, leader, group.voters().stream().map(node).toList()))
                 .ifPresent(check -> check.check(group, condition));
     }
 
@@ -192,15 +188,12 @@ final class OperationCheck {
 
     private CompletionStage<?> changeEngine(GroupAdmin admin, SimNode afflicted) {
         return admin.changeEngine(cluster.engines().otherEngine(), Map.of())
-                .exceptionallyCompose(
-                        failure ->
-                                FutureFailure.of(failure) instanceof ConsensusException known
-                                                && known.error()
-                                                        instanceof ConsensusError.Invalid refusal
-                                                && refusal.message()
-                                                        .contains("node " + afflicted.id())
-                                        ? CompletableFuture.completedStage(null)
-                                        : CompletableFuture.failedStage(failure));
+                .exceptionallyCompose(failure ->
+                        FutureFailure.of(failure) instanceof ConsensusException known
+                                        && known.error() instanceof ConsensusError.Invalid refusal
+                                        && refusal.message().contains("node " + afflicted.id())
+                                ? CompletableFuture.completedStage(null)
+                                : CompletableFuture.failedStage(failure));
     }
 
     private void requireEqual(StateComparison comparison, SimNode afflicted) {
@@ -220,11 +213,10 @@ final class OperationCheck {
         return at.group()
                 .engine()
                 .read(ReadMode.LINEARIZABLE)
-                .thenCompose(
-                        result ->
-                                result instanceof ReadResult.Ready ready
-                                        ? CompletableFuture.completedStage(ready.position())
-                                        : after(100 * MILLI, at).thenCompose(now -> read(at)));
+                .thenCompose(result ->
+                        result instanceof ReadResult.Ready ready
+                                ? CompletableFuture.completedStage(ready.position())
+                                : after(100 * MILLI, at).thenCompose(now -> read(at)));
     }
 
     private CompletionStage<?> after(long nanos, SimProcess at) {
@@ -236,11 +228,10 @@ final class OperationCheck {
     /** A request may share a snapshot that began earlier. */
     private static CompletionStage<Long> snapshot(GroupAdmin admin, long positionMin) {
         return admin.snapshot()
-                .thenCompose(
-                        position ->
-                                position >= positionMin
-                                        ? CompletableFuture.completedStage(position)
-                                        : snapshot(admin, positionMin));
+                .thenCompose(position ->
+                        position >= positionMin
+                                ? CompletableFuture.completedStage(position)
+                                : snapshot(admin, positionMin));
     }
 
     private SimProcess asked() {
@@ -292,18 +283,16 @@ final class OperationCheck {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         SimProcess at = healthy.get(0).process();
         if (at != null) {
-            at.run(
-                    () ->
-                            operation
-                                    .apply(at.group().admin())
-                                    .whenComplete(
-                                            (result, failure) -> {
-                                                if (failure == null) {
-                                                    done.complete(true);
-                                                } else {
-                                                    done.completeExceptionally(failure);
-                                                }
-                                            }));
+            at.run(() ->
+                    operation
+                            .apply(at.group().admin())
+                            .whenComplete((result, failure) -> {
+                                if (failure == null) {
+                                    done.complete(true);
+                                } else {
+                                    done.completeExceptionally(failure);
+                                }
+                            }));
         }
         return done;
     }
@@ -314,15 +303,14 @@ final class OperationCheck {
                 what + " does not end",
                 Duration.ofNanos(12 * SECOND + 30 * load.stepNanos()),
                 outcome::isDone);
-        outcome.exceptionally(
-                failure -> {
-                    world.fail(
-                            what
-                                    + " fails: "
-                                    + FutureFailure.of(failure).getMessage()
-                                    + cluster.describe());
-                    return null;
-                });
+        outcome.exceptionally(failure -> {
+            world.fail(
+                    what
+                            + " fails: "
+                            + FutureFailure.of(failure).getMessage()
+                            + cluster.describe());
+            return null;
+        });
     }
 
     /** A leader's disk may take 5 s to count as stalled. */

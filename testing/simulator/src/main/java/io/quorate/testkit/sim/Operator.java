@@ -149,18 +149,15 @@ final class Operator {
         at.log("is asked for new members, from version ", change.expectedVersion());
         int round = rounds;
         Consumer<Membership> onConfirmed = cluster.engines().onMembershipRequested(at.group());
-        at.run(
-                () ->
-                        engine.changeMembership(change)
-                                .whenComplete(
-                                        (result, failure) -> {
-                                            ended(Metric.MEMBERSHIP_CHANGES, at, failure);
-                                            if (result != null) {
-                                                onConfirmed.accept(result);
-                                            }
-                                            allAreVoters |=
-                                                    failure == null && closing && round == rounds;
-                                        }));
+        at.run(() ->
+                engine.changeMembership(change)
+                        .whenComplete((result, failure) -> {
+                            ended(Metric.MEMBERSHIP_CHANGES, at, failure);
+                            if (result != null) {
+                                onConfirmed.accept(result);
+                            }
+                            allAreVoters |= failure == null && closing && round == rounds;
+                        }));
     }
 
     private void transfer(SimProcess at, NodeId target) {
@@ -169,11 +166,9 @@ final class Operator {
             return;
         }
         at.log("is asked to hand leadership to n", target.value());
-        at.run(
-                () ->
-                        engine.transferLeadership(target)
-                                .whenComplete(
-                                        (result, failure) -> ended(Metric.TRANSFERS, at, failure)));
+        at.run(() ->
+                engine.transferLeadership(target)
+                        .whenComplete((result, failure) -> ended(Metric.TRANSFERS, at, failure)));
     }
 
     private void ended(Metric done, SimProcess at, @Nullable Throwable failure) {

@@ -112,12 +112,11 @@ public final class SimDisk implements Disk {
     void restore(Image image, Predicate<String> isReplaced) {
         TreeMap<String, SimFile> files = new TreeMap<>(durableNames);
         files.keySet().removeIf(isReplaced);
-        image.files.forEach(
-                (name, file) -> {
-                    if (isReplaced.test(name)) {
-                        files.put(name, file);
-                    }
-                });
+        image.files.forEach((name, file) -> {
+            if (isReplaced.test(name)) {
+                files.put(name, file);
+            }
+        });
         restore(new Image(files));
     }
 

@@ -255,12 +255,11 @@ final class SimLinks {
     /** How long the bulk data that waits before the links of a machine will occupy them. */
     long bulkQueueNanos(int machine) {
         return linksOf(machine)
-                .mapToLong(
-                        link ->
-                                link.connections.get(1).unsentBytes
-                                        * 1_000L
-                                        * MILLI
-                                        / Math.min(bytesPerSecond, link.bytesPerSecondMax))
+                .mapToLong(link ->
+                        link.connections.get(1).unsentBytes
+                                * 1_000L
+                                * MILLI
+                                / Math.min(bytesPerSecond, link.bytesPerSecondMax))
                 .sum();
     }
 

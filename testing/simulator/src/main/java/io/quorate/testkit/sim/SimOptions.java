@@ -101,11 +101,10 @@ public record SimOptions(
 
     /** The same options with clusters of {@code min} to {@code max} nodes. */
     public SimOptions withNodes(int min, int max) {
-        return with(
-                copy -> {
-                    copy.nodesMin = min;
-                    copy.nodesMax = max;
-                });
+        return with(copy -> {
+            copy.nodesMin = min;
+            copy.nodesMax = max;
+        });
     }
 
     /** The same options with more or fewer operations. */

@@ -194,13 +194,12 @@ final class SimProcess extends ComputerProcess {
         }
         world.stats.count(Metric.CLEAN_STOPS);
         node.log("is stopped");
-        run(
-                () -> {
-                    repairs.onStopping(this);
-                    used.close();
-                    transport().close();
-                    opened.close();
-                });
+        run(() -> {
+            repairs.onStopping(this);
+            used.close();
+            transport().close();
+            opened.close();
+        });
         lanes.close();
         end(CrashMode.KEEP_ALL);
     }

@@ -94,9 +94,8 @@ final class SimRepair implements Scrubber.Owner {
             repair = new Repair(damaged, link, node::log);
             transport.start();
             repair.start(damage, OptionalLong.of(node.durable().position()), members)
-                    .whenComplete(
-                            (source, failure) ->
-                                    world.timeline.after(1, () -> ended(source, failure)));
+                    .whenComplete((source, failure) ->
+                            world.timeline.after(1, () -> ended(source, failure)));
         } catch (IOException e) {
             process.ended(new ConsensusError.StorageFailed(e.toString()));
         } catch (ConsensusException e) {

@@ -48,10 +48,9 @@ final class SimTransport implements Transport {
     void onPeerDown(int machine) {
         for (Member peer : List.copyOf(peers.values())) {
             if (running && process.machineOf(peer).index() == machine) {
-                process.run(
-                        () ->
-                                List.copyOf(listeners.values())
-                                        .forEach(listener -> listener.onPeerDown(peer.id())));
+                process.run(() ->
+                        List.copyOf(listeners.values())
+                                .forEach(listener -> listener.onPeerDown(peer.id())));
             }
         }
     }

@@ -180,19 +180,18 @@ final class SimWorkload {
             world.trace.record(What.CLIENT, target, number, bytes);
             at.log("is asked for operation ", number);
             engine.propose(command(number, bytes))
-                    .whenComplete(
-                            (result, failure) -> {
-                                if (at.isDead()) {
-                                    return;
-                                }
-                                if (failure != null || result == null) {
-                                    world.fail("a proposal completed exceptionally", failure);
-                                } else if (process != at || operation != number) {
-                                    world.fail("operation " + number + " was answered twice");
-                                } else {
-                                    proposed(at, number, result);
-                                }
-                            });
+                    .whenComplete((result, failure) -> {
+                        if (at.isDead()) {
+                            return;
+                        }
+                        if (failure != null || result == null) {
+                            world.fail("a proposal completed exceptionally", failure);
+                        } else if (process != at || operation != number) {
+                            world.fail("operation " + number + " was answered twice");
+                        } else {
+                            proposed(at, number, result);
+                        }
+                    });
         }
 
         private void proposed(SimProcess at, int number, ProposalResult result) {
@@ -225,17 +224,16 @@ final class SimWorkload {
             int register = Registers.of(history.size());
             int number = history.read(register);
             engine.read(leased ? ReadMode.LEASE : ReadMode.LINEARIZABLE)
-                    .whenComplete(
-                            (result, failure) -> {
-                                if (at.isDead()) {
-                                    return;
-                                }
-                                if (failure != null || result == null) {
-                                    world.fail("a read completed exceptionally", failure);
-                                } else {
-                                    onReadResult(at, floor, register, number, result);
-                                }
-                            });
+                    .whenComplete((result, failure) -> {
+                        if (at.isDead()) {
+                            return;
+                        }
+                        if (failure != null || result == null) {
+                            world.fail("a read completed exceptionally", failure);
+                        } else {
+                            onReadResult(at, floor, register, number, result);
+                        }
+                    });
         }
 
         private void onReadResult(

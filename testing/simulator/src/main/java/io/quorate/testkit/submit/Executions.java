@@ -102,11 +102,10 @@ final class Executions {
             return;
         }
         difference(first, execution)
-                .or(
-                        () ->
-                                state == null || firstState == null
-                                        ? Optional.empty()
-                                        : firstState.differenceTo(state))
+                .or(() ->
+                        state == null || firstState == null
+                                ? Optional.empty()
+                                : firstState.differenceTo(state))
                 .ifPresent(text -> violations.accept(explain(first, execution, text)));
     }
 

@@ -57,18 +57,17 @@ final class PositionReader {
         pending++;
         sessions.positions()
                 .await(position)
-                .thenAccept(
-                        result -> {
-                            pending--;
-                            if (result instanceof ReadResult.Ready) {
-                                sessions.positions()
-                                        .query(this::reached, Runnable::run)
-                                        .thenAccept(state -> check.onRead(position, state));
-                            } else if (((ReadResult.Refused) result).error()
-                                    instanceof ConsensusError.Mismatch refusal) {
-                                host.fail("a position of the group is refused: " + refusal);
-                            }
-                        });
+                .thenAccept(result -> {
+                    pending--;
+                    if (result instanceof ReadResult.Ready) {
+                        sessions.positions()
+                                .query(this::reached, Runnable::run)
+                                .thenAccept(state -> check.onRead(position, state));
+                    } else if (((ReadResult.Refused) result).error()
+                            instanceof ConsensusError.Mismatch refusal) {
+                        host.fail("a position of the group is refused: " + refusal);
+                    }
+                });
     }
 
     /** Whether all reads have ended, and the feed has brought all that clients know of. */

@@ -152,11 +152,10 @@ class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource
         }
         ByteArrayOutputStream form = new ByteArrayOutputStream();
         try {
-            skew.apply(
-                    () -> {
-                        CanonicalState.write(canonical, form);
-                        return form;
-                    });
+            skew.apply(() -> {
+                CanonicalState.write(canonical, form);
+                return form;
+            });
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -59,13 +59,12 @@ final class SnapshotCheck<S extends StateMachine> implements AutoCloseable {
             snapshot.writeTo(out);
             callsOfCopy.restore(snapshot.position(), new ByteArrayInputStream(out.toByteArray()));
             before.differenceTo(subject.stateOf(copy))
-                    .ifPresent(
-                            text ->
-                                    violations.accept(
-                                            "the snapshot at position "
-                                                    + snapshot.position()
-                                                    + " does not restore the state: "
-                                                    + text));
+                    .ifPresent(text ->
+                            violations.accept(
+                                    "the snapshot at position "
+                                            + snapshot.position()
+                                            + " does not restore the state: "
+                                            + text));
             return result;
         } catch (IOException e) {
             violations.accept("a snapshot cannot be written or restored: " + e);

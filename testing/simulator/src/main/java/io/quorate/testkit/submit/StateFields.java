@@ -57,22 +57,20 @@ record StateFields(SortedMap<String, String> byName, int canonicalHash) {
         return byName.keySet().stream()
                 .filter(name -> !Objects.equals(byName.get(name), other.byName.get(name)))
                 .findFirst()
-                .map(
-                        name ->
-                                "field '"
-                                        + name
-                                        + "' is "
-                                        + other.shown(name)
-                                        + " instead of "
-                                        + shown(name))
-                .or(
-                        () ->
-                                canonicalHash == other.canonicalHash
-                                        ? Optional.empty()
-                                        : Optional.of(
-                                                byName.isEmpty()
-                                                        ? "the store has other data"
-                                                        : "writeCanonical writes other bytes for the same fields"));
+                .map(name ->
+                        "field '"
+                                + name
+                                + "' is "
+                                + other.shown(name)
+                                + " instead of "
+                                + shown(name))
+                .or(() ->
+                        canonicalHash == other.canonicalHash
+                                ? Optional.empty()
+                                : Optional.of(
+                                        byName.isEmpty()
+                                                ? "the store has other data"
+                                                : "writeCanonical writes other bytes for the same fields"));
     }
 
     private String shown(String name) {
@@ -154,11 +152,8 @@ record StateFields(SortedMap<String, String> byName, int canonicalHash) {
         if (value instanceof Map<?, ?> map) {
             return join(
                     map.entrySet().stream()
-                            .map(
-                                    entry ->
-                                            text(entry.getKey(), path)
-                                                    + "="
-                                                    + text(entry.getValue(), path))
+                            .map(entry ->
+                                    text(entry.getKey(), path) + "=" + text(entry.getValue(), path))
                             .sorted());
         }
         if (value instanceof Collection<?> items) {

@@ -156,11 +156,10 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
         return processes.stream()
                 .flatMap(process -> process.members().stream())
                 .max(Comparator.comparingLong(Membership::version))
-                .flatMap(
-                        members ->
-                                processes.stream()
-                                        .flatMap(process -> process.pendingGoal(members).stream())
-                                        .findFirst());
+                .flatMap(members ->
+                        processes.stream()
+                                .flatMap(process -> process.pendingGoal(members).stream())
+                                .findFirst());
     }
 
     /** The number of submitted commands whose results have reached their clients. */

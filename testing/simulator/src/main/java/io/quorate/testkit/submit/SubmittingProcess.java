@@ -97,52 +97,47 @@ final class SubmittingProcess implements SimServer.Instance {
         (isLast || random.chance(POSITION_SHARE)
                         ? submitWithPosition(request)
                         : sessions.submit(request.key(), request.command()))
-                .whenComplete(
-                        (result, failure) -> {
-                            pending--;
-                            if (failure == null) {
-                                requests.onResult(request, result);
-                                isSatisfied |= isLast;
-                            } else if (FutureFailure.of(failure)
-                                    instanceof ConsensusException known) {
-                                requests.onError(request, known.error());
-                            } else {
-                                host.fail("request " + request.number() + " fails with " + failure);
-                            }
-                        });
+                .whenComplete((result, failure) -> {
+                    pending--;
+                    if (failure == null) {
+                        requests.onResult(request, result);
+                        isSatisfied |= isLast;
+                    } else if (FutureFailure.of(failure) instanceof ConsensusException known) {
+                        requests.onError(request, known.error());
+                    } else {
+                        host.fail("request " + request.number() + " fails with " + failure);
+                    }
+                });
     }
 
     private CompletionStage<Bytes> submitWithPosition(Requests.Request request) {
         return sessions.submitWithPosition(request.key(), request.command())
-                .thenApply(
-                        result -> {
-                            if (!requests.onPosition(request, result)) {
-                                host.fail(
-                                        "request "
-                                                + request.number()
-                                                + " has the early position "
-                                                + result.position());
-                            }
-                            return result.value();
-                        });
+                .thenApply(result -> {
+                    if (!requests.onPosition(request, result)) {
+                        host.fail(
+                                "request "
+                                        + request.number()
+                                        + " has the early position "
+                                        + result.position());
+                    }
+                    return result.value();
+                });
     }
 
     private void read() {
         long floor = requests.acknowledged();
         pending++;
         sessions.read(ReadMode.LINEARIZABLE)
-                .thenAccept(
-                        result -> {
-                            pending--;
-                            if (result instanceof ReadResult.Ready
-                                    && machine().lastApplied() < floor) {
-                                host.fail(
-                                        "node "
-                                                + host.id()
-                                                + " reads a state without the result at position "
-                                                + floor);
-                            }
-                        });
+                .thenAccept(result -> {
+                    pending--;
+                    if (result instanceof ReadResult.Ready && machine().lastApplied() < floor) {
+                        host.fail(
+                                "node "
+                                        + host.id()
+                                        + " reads a state without the result at position "
+                                        + floor);
+                    }
+                });
     }
 
     /**

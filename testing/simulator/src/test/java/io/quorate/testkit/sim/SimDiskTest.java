@@ -185,12 +185,11 @@ class SimDiskTest {
     @Test
     void asksItsGuardBeforeEveryEffect() throws IOException {
         DiskFile file = disk.open("f", true);
-        disk.guardBy(
-                (call, name) -> {
-                    if (call == DiskGuard.Call.WRITE) {
-                        throw new IOException("not " + name);
-                    }
-                });
+        disk.guardBy((call, name) -> {
+            if (call == DiskGuard.Call.WRITE) {
+                throw new IOException("not " + name);
+            }
+        });
         assertThatThrownBy(() -> write(file, 0, "abc")).hasMessage("not f");
         assertThat(file.size()).isZero();
     }

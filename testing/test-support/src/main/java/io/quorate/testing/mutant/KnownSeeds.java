@@ -68,10 +68,8 @@ public final class KnownSeeds {
             found = seed == known ? Optional.empty() : run(worlds, seed);
         }
         Finding finding =
-                found.orElseThrow(
-                        () ->
-                                new AssertionError(
-                                        "none of " + lastSeed + " worlds shows: " + mistake));
+                found.orElseThrow(() ->
+                        new AssertionError("none of " + lastSeed + " worlds shows: " + mistake));
         remember(mistake, finding.seed());
         return finding;
     }

@@ -84,14 +84,13 @@ final class Report {
         out.printf("%n%10s %6s %7s  %s%n", "tried", "failed", "kinds", "test");
         kinds.stream()
                 .collect(groupingBy(Kind::test, TreeMap::new, toList()))
-                .forEach(
-                        (test, cases) ->
-                                out.printf(
-                                        "%10d %6d %7s  %s%n",
-                                        sum(tried, cases::contains),
-                                        sum(failed, cases::contains),
-                                        reached(cases::contains, "/"),
-                                        test));
+                .forEach((test, cases) ->
+                        out.printf(
+                                "%10d %6d %7s  %s%n",
+                                sum(tried, cases::contains),
+                                sum(failed, cases::contains),
+                                reached(cases::contains, "/"),
+                                test));
         if (!commands.isEmpty()) {
             out.printf(
                     "%nThese commands repeat up to %d failures of each kind; %s has all.%n",

@@ -74,10 +74,9 @@ final class Schedule {
         return shares.keySet().stream()
                 .filter(kind -> kind.module().equals(module))
                 .min(
-                        comparingDouble(
-                                kind ->
-                                        spent.getOrDefault(kind, Duration.ZERO).toNanos()
-                                                / shares.getOrDefault(kind, 1.0)));
+                        comparingDouble(kind ->
+                                spent.getOrDefault(kind, Duration.ZERO).toNanos()
+                                        / shares.getOrDefault(kind, 1.0)));
     }
 
     /** How long a fuzz target searches, given the time that its module has left. */

@@ -135,17 +135,16 @@ final class ProbeInserter implements ClassFileTransformer {
         public void visitMethodInsn(
                 int opcode, String owner, String method, String descriptor, boolean isInterface) {
             Call.of(owner, method, descriptor)
-                    .ifPresent(
-                            call ->
-                                    insert(
-                                            call,
-                                            simple(owner)
-                                                    + "."
-                                                    + method
-                                                    + " in "
-                                                    + simple(type)
-                                                    + ":"
-                                                    + line));
+                    .ifPresent(call ->
+                            insert(
+                                    call,
+                                    simple(owner)
+                                            + "."
+                                            + method
+                                            + " in "
+                                            + simple(type)
+                                            + ":"
+                                            + line));
             super.visitMethodInsn(opcode, owner, method, descriptor, isInterface);
         }
 

@@ -32,10 +32,9 @@ public final class ThreadCheck implements AfterAllCallback {
         jvm.addTransformer(new ProbeInserter(), true);
         Class<?>[] loaded =
                 Arrays.stream(jvm.getAllLoadedClasses())
-                        .filter(
-                                type ->
-                                        jvm.isModifiableClass(type)
-                                                && type.getName().startsWith("io.quorate."))
+                        .filter(type ->
+                                jvm.isModifiableClass(type)
+                                        && type.getName().startsWith("io.quorate."))
                         .toArray(Class<?>[]::new);
         jvm.retransformClasses(loaded);
     }

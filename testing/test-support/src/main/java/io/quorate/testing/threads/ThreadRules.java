@@ -84,12 +84,9 @@ final class ThreadRules {
 
     private static boolean runsTestCode() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(
-                        frames ->
-                                frames.anyMatch(
-                                        frame ->
-                                                ProbeInserter.isTestCode(
-                                                        frame.getDeclaringClass())));
+                .walk(frames ->
+                        frames.anyMatch(
+                                frame -> ProbeInserter.isTestCode(frame.getDeclaringClass())));
     }
 
     void runsLoop(int change) {
@@ -161,19 +158,14 @@ final class ThreadRules {
     private static String stack(String what) {
         String frames =
                 StackWalker.getInstance()
-                        .walk(
-                                all ->
-                                        all.filter(
-                                                        frame ->
-                                                                frame.getClassName()
-                                                                                .startsWith(
-                                                                                        "io.quorate.")
-                                                                        && !frame.getClassName()
-                                                                                .startsWith(
-                                                                                        "io.quorate.testing."))
-                                                .limit(FRAMES_MAX)
-                                                .map(frame -> "\tat " + frame + "\n")
-                                                .collect(Collectors.joining()));
+                        .walk(all ->
+                                all.filter(frame ->
+                                                frame.getClassName().startsWith("io.quorate.")
+                                                        && !frame.getClassName()
+                                                                .startsWith("io.quorate.testing."))
+                                        .limit(FRAMES_MAX)
+                                        .map(frame -> "\tat " + frame + "\n")
+                                        .collect(Collectors.joining()));
         return Thread.currentThread().getName() + " " + what + "\n" + frames;
     }
 
@@ -183,18 +175,17 @@ final class ThreadRules {
         while (!waiters.isEmpty()) {
             String waiter = waiters.remove();
             waits.getOrDefault(waiter, Map.of())
-                    .forEach(
-                            (awaited, stack) -> {
-                                String path = paths.get(waiter) + stack;
-                                if (awaited.startsWith(BLOCKING)) {
-                                    violations.putIfAbsent(
-                                            waiter + awaited,
-                                            "A thread that must not block takes a lock whose holder blocks. "
-                                                    + path);
-                                } else if (paths.putIfAbsent(awaited, path) == null) {
-                                    waiters.add(awaited);
-                                }
-                            });
+                    .forEach((awaited, stack) -> {
+                        String path = paths.get(waiter) + stack;
+                        if (awaited.startsWith(BLOCKING)) {
+                            violations.putIfAbsent(
+                                    waiter + awaited,
+                                    "A thread that must not block takes a lock whose holder blocks. "
+                                            + path);
+                        } else if (paths.putIfAbsent(awaited, path) == null) {
+                            waiters.add(awaited);
+                        }
+                    });
         }
         return violations.entrySet().stream()
                 .filter(each -> reported.add(each.getKey()))

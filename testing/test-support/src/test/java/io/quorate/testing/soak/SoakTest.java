@@ -35,44 +35,44 @@ class SoakTest {
 
     private static final String SOURCE =
             """
-        import io.quorate.testing.soak.*;
-        import java.nio.file.*;
-        import org.junit.jupiter.api.*;
-        import org.junit.jupiter.params.ParameterizedTest;
-        import org.junit.jupiter.params.provider.ValueSource;
+            import io.quorate.testing.soak.*;
+            import java.nio.file.*;
+            import org.junit.jupiter.api.*;
+            import org.junit.jupiter.params.ParameterizedTest;
+            import org.junit.jupiter.params.provider.ValueSource;
 
-        class SampleTest {
-            @Test @Seeded
-            void keeps(Seeds seeds) {
-                seeds.each(3, seed -> {});
-                throw new AssertionError("a demand on all worlds together");
-            }
+            class SampleTest {
+                @Test @Seeded
+                void keeps(Seeds seeds) {
+                    seeds.each(3, seed -> {});
+                    throw new AssertionError("a demand on all worlds together");
+                }
 
-            @ParameterizedTest @ValueSource(strings = {"right", "wrong"}) @Seeded
-            void breaks(String engine, Seeds seeds) {
-                seeds.each(3, seed -> Assertions.assertFalse(
-                        seed > 3 && engine.equals("wrong"), "broken in " + seed));
-            }
+                @ParameterizedTest @ValueSource(strings = {"right", "wrong"}) @Seeded
+                void breaks(String engine, Seeds seeds) {
+                    seeds.each(3, seed -> Assertions.assertFalse(
+                            seed > 3 && engine.equals("wrong"), "broken in " + seed));
+                }
 
-            @Test @Seeded
-            void crashes(Seeds seeds) {
-                seeds.each(1, seed -> Runtime.getRuntime().halt(7));
-            }
+                @Test @Seeded
+                void crashes(Seeds seeds) {
+                    seeds.each(1, seed -> Runtime.getRuntime().halt(7));
+                }
 
-            @Test @Seeded
-            void loops(Seeds seeds) {
-                seeds.each(1, seed -> { while (true) {} });
-            }
+                @Test @Seeded
+                void loops(Seeds seeds) {
+                    seeds.each(1, seed -> { while (true) {} });
+                }
 
-            @Test @Tag(Soak.FUZZ_TAG)
-            void searches(TestReporter reporter) throws Exception {
-                Path input = Files.writeString(Path.of("crash-1").toAbsolutePath(), "bad");
-                reporter.publishEntry(Soak.FUZZ_TRIED, "1234");
-                reporter.publishEntry(Soak.FUZZ_FINDING, input.toString());
-                throw new AssertionError("a finding");
+                @Test @Tag(Soak.FUZZ_TAG)
+                void searches(TestReporter reporter) throws Exception {
+                    Path input = Files.writeString(Path.of("crash-1").toAbsolutePath(), "bad");
+                    reporter.publishEntry(Soak.FUZZ_TRIED, "1234");
+                    reporter.publishEntry(Soak.FUZZ_FINDING, input.toString());
+                    throw new AssertionError("a finding");
+                }
             }
-        }
-        """;
+            """;
 
     @TempDir private static Path root;
 
@@ -133,10 +133,9 @@ class SoakTest {
         assertThat(repeated.getTestsStartedCount()).isOne();
         assertThat(repeated.getFailures())
                 .singleElement()
-                .satisfies(
-                        failure ->
-                                assertThat(failure.getException())
-                                        .hasMessageContaining("broken in " + command.group(2)));
+                .satisfies(failure ->
+                        assertThat(failure.getException())
+                                .hasMessageContaining("broken in " + command.group(2)));
     }
 
     private static TestExecutionSummary repeat(String number, String seed) throws Exception {

@@ -152,10 +152,9 @@ public abstract class KvClientTck extends KvClientFixture {
             List<CompletableFuture<Long>> puts = new ArrayList<>(List.of(pending));
             await(() -> puts.add(put(client)) && second.calls().get() > 0);
             // With a write under way, the second node would count as silent too after a pause.
-            await(
-                    () ->
-                            puts.stream().filter(CompletableFuture::isDone).count()
-                                    == puts.size() - first.calls().get());
+            await(() ->
+                    puts.stream().filter(CompletableFuture::isDone).count()
+                            == puts.size() - first.calls().get());
 
             assertThat(puts).anyMatch(put -> put.getNow(0L) == 7);
             assertThat(pending).isNotDone();
@@ -171,11 +170,10 @@ public abstract class KvClientTck extends KvClientFixture {
         try (KvClient client = client(LONG, first.address(), second.address())) {
             CompletableFuture<Long> pending = put(client);
             await(() -> first.calls().get() == 1);
-            await(
-                    () -> {
-                        put(client);
-                        return second.calls().get() > 0;
-                    });
+            await(() -> {
+                put(client);
+                return second.calls().get() > 0;
+            });
             await(() -> hasReceivedAWriteTwice(second));
             assertThat(first.writes()).doesNotContainAnyElementsOf(second.writes());
             assertThat(pending).isNotDone();
@@ -305,11 +303,9 @@ public abstract class KvClientTck extends KvClientFixture {
         client.close();
         // A write that was waiting for a retry fails; one that was in flight has an unknown
         // outcome.
-        puts.forEach(
-                put ->
-                        assertThat(failureOf(put))
-                                .isInstanceOfAny(
-                                        KvClientException.class, OutcomeUnknownException.class));
+        puts.forEach(put ->
+                assertThat(failureOf(put))
+                        .isInstanceOfAny(KvClientException.class, OutcomeUnknownException.class));
     }
 
     @Test

@@ -113,13 +113,11 @@ public abstract class KvClientTransactionTck extends KvClientFixture {
         AtomicInteger bodies = new AtomicInteger();
         Committed<Integer> done =
                 get(
-                        client.run(
-                                t -> {
-                                    t.put("default", KEY, KEY);
-                                    int body = bodies.incrementAndGet();
-                                    return t.get("default", Bytes.utf8("x"))
-                                            .thenApply(value -> body);
-                                }));
+                        client.run(t -> {
+                            t.put("default", KEY, KEY);
+                            int body = bodies.incrementAndGet();
+                            return t.get("default", Bytes.utf8("x")).thenApply(value -> body);
+                        }));
         assertThat(done).isEqualTo(new Committed<>(4, 9, List.of(), List.of()));
         // Each of the four attempts makes three calls: it gets a read version, reads and commits.
         // One more call opens the session.
@@ -131,13 +129,12 @@ public abstract class KvClientTransactionTck extends KvClientFixture {
         node.onWrites(FakeNode.done(5), FakeNode.done(0x0102));
         Committed<Integer> done =
                 get(
-                        client.run(
-                                t -> {
-                                    t.put("default", KEY, KEY);
-                                    t.putStampedKey("default", Bytes.utf8("log/0123456789"), KEY);
-                                    t.putStampedValue("default", KEY, Bytes.utf8("0123456789"));
-                                    return CompletableFuture.completedFuture(1);
-                                }));
+                        client.run(t -> {
+                            t.put("default", KEY, KEY);
+                            t.putStampedKey("default", Bytes.utf8("log/0123456789"), KEY);
+                            t.putStampedValue("default", KEY, Bytes.utf8("0123456789"));
+                            return CompletableFuture.completedFuture(1);
+                        }));
         assertThat(done.generatedKeys()).containsExactly(Bytes.utf8("log/\0\0\0\0\0\0\1\2\0\1"));
         assertThat(done.generatedValues()).containsExactly(Bytes.utf8("\0\0\0\0\0\0\1\2\0\2"));
     }
@@ -162,19 +159,16 @@ public abstract class KvClientTransactionTck extends KvClientFixture {
     @Test
     void whatIsNoConflictEndsTheLoopAtOnce() throws Exception {
         IllegalArgumentException own = new IllegalArgumentException("no");
-        assertThatThrownBy(
-                        () ->
-                                client.runNow(
-                                        t -> {
-                                            throw own;
-                                        }))
+        assertThatThrownBy(() ->
+                        client.runNow(t -> {
+                            throw own;
+                        }))
                 .isSameAs(own);
         assertThat(
                         failureOf(
-                                client.run(
-                                        t -> {
-                                            throw own;
-                                        })))
+                                client.run(t -> {
+                                    throw own;
+                                })))
                 .isSameAs(own);
         withGrowingTimeout(this::commitWithAnUnknownOutcome);
     }

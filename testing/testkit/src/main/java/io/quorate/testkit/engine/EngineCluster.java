@@ -299,11 +299,10 @@ public final class EngineCluster implements AutoCloseable {
         CompletableFuture<Void> applying = new CompletableFuture<>();
         CompletableFuture<Void> mayFinish = new CompletableFuture<>();
         node.commands()
-                .beforeApply(
-                        () -> {
-                            applying.complete(null);
-                            mayFinish.join();
-                        });
+                .beforeApply(() -> {
+                    applying.complete(null);
+                    mayFinish.join();
+                });
         CompletableFuture<Void> decided =
                 CompletableFuture.runAsync(() -> proposeUntilDecided("slow"), threads);
         try {

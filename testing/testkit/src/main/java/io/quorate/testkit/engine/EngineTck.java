@@ -100,14 +100,12 @@ public abstract class EngineTck {
             outcomes.put(command, leader.propose(Bytes.utf8(command)));
         }
         List<String> acknowledged = new ArrayList<>();
-        outcomes.forEach(
-                (command, outcome) -> {
-                    if (outcome.toCompletableFuture().join()
-                            instanceof ProposalResult.Decided decided) {
-                        acknowledged.add(command);
-                        assertThat(decided.result().toUtf8()).isEqualTo("at " + decided.position());
-                    }
-                });
+        outcomes.forEach((command, outcome) -> {
+            if (outcome.toCompletableFuture().join() instanceof ProposalResult.Decided decided) {
+                acknowledged.add(command);
+                assertThat(decided.result().toUtf8()).isEqualTo("at " + decided.position());
+            }
+        });
         return acknowledged;
     }
 
@@ -308,11 +306,10 @@ public abstract class EngineTck {
             }
             cluster.kill(leader);
             assertThat(outcomes)
-                    .allSatisfy(
-                            outcome ->
-                                    assertThat(outcome.getNow(null))
-                                            .isNotNull()
-                                            .isNotInstanceOf(ProposalResult.Decided.class));
+                    .allSatisfy(outcome ->
+                            assertThat(outcome.getNow(null))
+                                    .isNotNull()
+                                    .isNotInstanceOf(ProposalResult.Decided.class));
         }
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
             String name = thread.getName();
@@ -329,10 +326,9 @@ public abstract class EngineTck {
         EngineCluster.Node node = cluster.create(NodeId.of(1));
         List<EngineEvent.Kind> notified = new CopyOnWriteArrayList<>();
         node.engine()
-                .addListener(
-                        event -> {
-                            throw new IllegalStateException("a listener that fails");
-                        });
+                .addListener(event -> {
+                    throw new IllegalStateException("a listener that fails");
+                });
         node.engine().addListener(event -> notified.add(event.kind()));
         node.engine().start();
         node.transport().start();

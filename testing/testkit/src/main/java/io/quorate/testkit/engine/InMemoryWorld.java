@@ -37,13 +37,12 @@ public final class InMemoryWorld implements EngineWorld {
     private static TransportProvider inMemory() {
         return Providers.transports()
                 .find("inmemory")
-                .orElseThrow(
-                        () ->
-                                new ConsensusError.Invalid(
-                                                "there is no transport 'inmemory': add"
-                                                        + " io.quorate:transport-inmemory to the"
-                                                        + " dependencies of the tests")
-                                        .asException());
+                .orElseThrow(() ->
+                        new ConsensusError.Invalid(
+                                        "there is no transport 'inmemory': add"
+                                                + " io.quorate:transport-inmemory to the"
+                                                + " dependencies of the tests")
+                                .asException());
     }
 
     @Override

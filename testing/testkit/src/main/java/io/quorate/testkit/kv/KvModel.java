@@ -143,20 +143,16 @@ final class KvModel {
     private RangeResult range(RangeQuery query) {
         List<KvEntry> found = new ArrayList<>();
         entries(query.columnFamily())
-                .forEach(
-                        (hex, entry) -> {
-                            boolean inside =
-                                    hex.compareTo(query.begin().toHex()) >= 0
-                                            && query.end()
-                                                    .map(end -> hex.compareTo(end.toHex()) < 0)
-                                                    .orElse(true);
-                            if (inside) {
-                                found.add(
-                                        query.keysOnly()
-                                                ? new KvEntry(entry.key(), Bytes.EMPTY)
-                                                : entry);
-                            }
-                        });
+                .forEach((hex, entry) -> {
+                    boolean inside =
+                            hex.compareTo(query.begin().toHex()) >= 0
+                                    && query.end()
+                                            .map(end -> hex.compareTo(end.toHex()) < 0)
+                                            .orElse(true);
+                    if (inside) {
+                        found.add(query.keysOnly() ? new KvEntry(entry.key(), Bytes.EMPTY) : entry);
+                    }
+                });
         if (query.reverse()) {
             found.sort(Comparator.comparing((KvEntry entry) -> entry.key().toHex()).reversed());
         }
@@ -166,10 +162,9 @@ final class KvModel {
 
     void compareAll(KvStore store) {
         assertThat(store.columnFamilies()).containsExactlyElementsOf(families.keySet());
-        families.forEach(
-                (name, entries) ->
-                        assertThat(KvStoreFixture.all(store, name))
-                                .containsExactlyElementsOf(entries.values()));
+        families.forEach((name, entries) ->
+                assertThat(KvStoreFixture.all(store, name))
+                        .containsExactlyElementsOf(entries.values()));
     }
 
     private TreeMap<String, KvEntry> entries(String family) {

@@ -142,21 +142,18 @@ abstract class KvReadTck extends KvWriteTck {
         }
 
         String path =
-                store.read(
-                        view -> {
-                            KvCursor cursor = view.cursor(MAIN);
-                            StringBuilder seen = new StringBuilder();
-                            for (cursor.seek(Bytes.EMPTY); cursor.isValid(); cursor.next()) {
-                                seen.append(cursor.key().toHex()).append(cursor.value().toHex());
-                            }
-                            seen.append(' ');
-                            for (cursor.seekBelow(Optional.empty());
-                                    cursor.isValid();
-                                    cursor.previous()) {
-                                seen.append(cursor.key().toHex());
-                            }
-                            return seen.toString();
-                        });
+                store.read(view -> {
+                    KvCursor cursor = view.cursor(MAIN);
+                    StringBuilder seen = new StringBuilder();
+                    for (cursor.seek(Bytes.EMPTY); cursor.isValid(); cursor.next()) {
+                        seen.append(cursor.key().toHex()).append(cursor.value().toHex());
+                    }
+                    seen.append(' ');
+                    for (cursor.seekBelow(Optional.empty()); cursor.isValid(); cursor.previous()) {
+                        seen.append(cursor.key().toHex());
+                    }
+                    return seen.toString();
+                });
 
         assertThat(path).isEqualTo("010101" + "7f7f01" + "808001" + "ffff01" + " ff807f01");
         assertThat(sought(store, cursor -> cursor.seek(bytes(0x7F)))).isEqualTo("7f");
@@ -175,13 +172,12 @@ abstract class KvReadTck extends KvWriteTck {
     }
 
     private static String sought(KvStore store, Predicate<KvCursor> seeking) {
-        return store.read(
-                view -> {
-                    KvCursor cursor = view.cursor(MAIN);
-                    boolean found = seeking.test(cursor);
-                    assertThat(cursor.isValid()).isEqualTo(found);
-                    return found ? cursor.key().toHex() : "";
-                });
+        return store.read(view -> {
+            KvCursor cursor = view.cursor(MAIN);
+            boolean found = seeking.test(cursor);
+            assertThat(cursor.isValid()).isEqualTo(found);
+            return found ? cursor.key().toHex() : "";
+        });
     }
 
     @Test
@@ -194,13 +190,12 @@ abstract class KvReadTck extends KvWriteTck {
         int last = 0;
         try {
             Future<?> reading =
-                    reader.submit(
-                            () -> {
-                                while (!done.get()) {
-                                    assertViewOfOneMoment(store);
-                                    reads.incrementAndGet();
-                                }
-                            });
+                    reader.submit(() -> {
+                        while (!done.get()) {
+                            assertViewOfOneMoment(store);
+                            reads.incrementAndGet();
+                        }
+                    });
             while ((last < 200 || reads.get() < 10) && !reading.isDone()) {
                 last++;
                 apply(store, batch(Integer.toString(last)));
@@ -214,19 +209,18 @@ abstract class KvReadTck extends KvWriteTck {
     }
 
     private static void assertViewOfOneMoment(KvStore store) {
-        store.read(
-                view -> {
-                    Bytes first = view.get(MAIN, Bytes.utf8("k0")).orElseThrow();
-                    KvCursor cursor = view.cursor(MAIN);
-                    for (cursor.seek(Bytes.EMPTY); cursor.isValid(); cursor.next()) {
-                        assertThat(cursor.value()).isEqualTo(first);
-                    }
-                    assertThat(view.get(MAIN, Bytes.utf8("k19"))).contains(first);
-                    assertThat(view.columnFamilies()).containsExactly(MAIN);
-                    long batches = view.position() / 20 - 1;
-                    assertThat(Long.parseLong(first.toUtf8())).isGreaterThanOrEqualTo(batches);
-                    return first;
-                });
+        store.read(view -> {
+            Bytes first = view.get(MAIN, Bytes.utf8("k0")).orElseThrow();
+            KvCursor cursor = view.cursor(MAIN);
+            for (cursor.seek(Bytes.EMPTY); cursor.isValid(); cursor.next()) {
+                assertThat(cursor.value()).isEqualTo(first);
+            }
+            assertThat(view.get(MAIN, Bytes.utf8("k19"))).contains(first);
+            assertThat(view.columnFamilies()).containsExactly(MAIN);
+            long batches = view.position() / 20 - 1;
+            assertThat(Long.parseLong(first.toUtf8())).isGreaterThanOrEqualTo(batches);
+            return first;
+        });
     }
 
     @Test
@@ -259,14 +253,13 @@ abstract class KvReadTck extends KvWriteTck {
         int last = 0;
         try {
             Future<?> reading =
-                    reader.submit(
-                            () -> {
-                                while (!done.get()) {
-                                    assertAllEqual(all(store, MAIN));
-                                    store.digest();
-                                    reads.incrementAndGet();
-                                }
-                            });
+                    reader.submit(() -> {
+                        while (!done.get()) {
+                            assertAllEqual(all(store, MAIN));
+                            store.digest();
+                            reads.incrementAndGet();
+                        }
+                    });
             // Write until the reader has certainly run concurrently.
             while ((last < 300 || reads.get() < 10) && !reading.isDone()) {
                 last++;

@@ -71,11 +71,8 @@ public abstract class KvStoreTck extends KvClearTck {
         assertClosed(() -> store.apply(List.of()));
         assertClosed(() -> store.skipTo(9));
         assertClosed(() -> store.get(MAIN, Bytes.utf8("k")));
-        assertClosed(
-                () ->
-                        store.range(
-                                new RangeQuery(
-                                        MAIN, Bytes.EMPTY, Optional.empty(), 1, false, false)));
+        assertClosed(() ->
+                store.range(new RangeQuery(MAIN, Bytes.EMPTY, Optional.empty(), 1, false, false)));
         assertClosed(store::columnFamilies);
         assertClosed(() -> store.read(KvView::position));
         assertClosed(store::digest);

@@ -275,10 +275,8 @@ abstract class KvTransactionTck extends KvVersionFixture {
                         "6c6f672f" + version + "0000=61", "6c6f672f" + version + "0001=62");
         assertThat(store.get(MAIN, Bytes.utf8("k")).orElseThrow().toHex())
                 .isEqualTo("6c6f672f" + version + "0002");
-        assertThatThrownBy(
-                        () ->
-                                new Mutation.PutStampedKey(
-                                        MAIN, Bytes.utf8("012345678"), Bytes.EMPTY))
+        assertThatThrownBy(() ->
+                        new Mutation.PutStampedKey(MAIN, Bytes.utf8("012345678"), Bytes.EMPTY))
                 .isInstanceOf(KvException.class)
                 .satisfies(mentions("at least 10 bytes, not 9"));
     }

@@ -153,10 +153,9 @@ abstract class KvWriteTck extends KvStoreFixture {
                         new KvOutcome.Rejected(new KvError.EmptyKey()),
                         new KvOutcome.Rejected(new KvError.EmptyKey()));
         assertThat(outcomes.subList(5, 8))
-                .allSatisfy(
-                        outcome ->
-                                assertThat(((KvOutcome.Rejected) outcome).error())
-                                        .isInstanceOf(KvError.Invalid.class));
+                .allSatisfy(outcome ->
+                        assertThat(((KvOutcome.Rejected) outcome).error())
+                                .isInstanceOf(KvError.Invalid.class));
         assertThat(outcomes.get(8)).isEqualTo(new KvOutcome.Done(11));
         assertThat(store.columnFamilies()).containsExactly("b", MAIN);
         assertThat(get(store, MAIN, "k")).contains("1");
@@ -218,22 +217,16 @@ abstract class KvWriteTck extends KvStoreFixture {
         store.apply(List.of(new PositionedOperation(7, put(MAIN, "k", "old"))));
         StateDigest before = store.digest();
 
-        assertThatThrownBy(
-                        () ->
-                                store.apply(
-                                        List.of(
-                                                new PositionedOperation(
-                                                        bad, put(MAIN, "k", "new")))))
+        assertThatThrownBy(() ->
+                        store.apply(List.of(new PositionedOperation(bad, put(MAIN, "k", "new")))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .satisfies(mentions(String.valueOf(bad), "7"));
-        assertThatThrownBy(
-                        () ->
-                                store.apply(
-                                        List.of(
-                                                new PositionedOperation(8, create("b")),
-                                                new PositionedOperation(9, put(MAIN, "k", "new")),
-                                                new PositionedOperation(
-                                                        bad, put(MAIN, "l", "new")))))
+        assertThatThrownBy(() ->
+                        store.apply(
+                                List.of(
+                                        new PositionedOperation(8, create("b")),
+                                        new PositionedOperation(9, put(MAIN, "k", "new")),
+                                        new PositionedOperation(bad, put(MAIN, "l", "new")))))
                 .isInstanceOf(IllegalArgumentException.class);
 
         assertThat(store.appliedPosition()).isEqualTo(7);

@@ -34,11 +34,10 @@ public abstract class ReplicaLogTck extends StorageTck {
     private TreeMap<Long, Bytes> replayed() {
         TreeMap<Long, Bytes> found = new TreeMap<>();
         try (ReplicaLog log = storage.openLog(0, new LogProgress())) {
-            log.replay(
-                    (lsn, record) -> {
-                        assertThat(lsn).isEqualTo(found.isEmpty() ? lsn : found.lastKey() + 1);
-                        found.put(lsn, record);
-                    });
+            log.replay((lsn, record) -> {
+                assertThat(lsn).isEqualTo(found.isEmpty() ? lsn : found.lastKey() + 1);
+                found.put(lsn, record);
+            });
         }
         return found;
     }

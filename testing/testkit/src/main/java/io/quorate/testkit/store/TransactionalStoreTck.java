@@ -249,22 +249,20 @@ public abstract class TransactionalStoreTck<T> {
         commitState(store, 2, "1");
         StateSnapshot snapshot = store.snapshot();
         FutureTask<Boolean> failure =
-                new FutureTask<>(
-                        () -> {
-                            put(begin(store), "a", "2");
-                            store.rollBack();
-                            commitState(store, 3, "3");
-                            return true;
-                        });
+                new FutureTask<>(() -> {
+                    put(begin(store), "a", "2");
+                    store.rollBack();
+                    commitState(store, 3, "3");
+                    return true;
+                });
 
         List<Optional<String>> seen =
-                store.query(
-                        transaction -> {
-                            Optional<String> before = get(transaction, "a");
-                            new Thread(failure).start();
-                            failure.get(1, TimeUnit.MINUTES);
-                            return List.of(before, get(transaction, "a"));
-                        });
+                store.query(transaction -> {
+                    Optional<String> before = get(transaction, "a");
+                    new Thread(failure).start();
+                    failure.get(1, TimeUnit.MINUTES);
+                    return List.of(before, get(transaction, "a"));
+                });
 
         assertThat(seen).containsOnly(Optional.of("1"));
         TransactionalStore<T> target = openIn("other");
@@ -285,13 +283,11 @@ public abstract class TransactionalStoreTck<T> {
     final void aQueryChangesNothing() throws Exception {
         TransactionalStore<T> store = create("one");
 
-        assertThatThrownBy(
-                () ->
-                        store.query(
-                                transaction -> {
-                                    put(transaction, "a", "2");
-                                    return true;
-                                }));
+        assertThatThrownBy(() ->
+                store.query(transaction -> {
+                    put(transaction, "a", "2");
+                    return true;
+                }));
 
         assertThat(read(store, "a")).isEmpty();
         commitState(store, 2, "1");
@@ -304,21 +300,19 @@ public abstract class TransactionalStoreTck<T> {
         command(store, "b", "1");
         commitState(store, 2, "1");
         FutureTask<Boolean> change =
-                new FutureTask<>(
-                        () -> {
-                            command(store, "b", "2");
-                            commitState(store, 3, "2");
-                            return true;
-                        });
+                new FutureTask<>(() -> {
+                    command(store, "b", "2");
+                    commitState(store, 3, "2");
+                    return true;
+                });
 
         List<Optional<String>> seen =
-                store.query(
-                        transaction -> {
-                            Optional<String> before = get(transaction, "a");
-                            new Thread(change).start();
-                            change.get(1, TimeUnit.MINUTES);
-                            return List.of(before, get(transaction, "a"), get(transaction, "b"));
-                        });
+                store.query(transaction -> {
+                    Optional<String> before = get(transaction, "a");
+                    new Thread(change).start();
+                    change.get(1, TimeUnit.MINUTES);
+                    return List.of(before, get(transaction, "a"), get(transaction, "b"));
+                });
 
         assertThat(seen).containsOnly(Optional.of("1"));
     }
@@ -328,20 +322,18 @@ public abstract class TransactionalStoreTck<T> {
         TransactionalStore<T> store = create("one");
         commitState(store, 2, "1");
         FutureTask<Boolean> change =
-                new FutureTask<>(
-                        () -> {
-                            commitState(store, 3, "2");
-                            return true;
-                        });
+                new FutureTask<>(() -> {
+                    commitState(store, 3, "2");
+                    return true;
+                });
 
         Optional<String> seen =
-                store.queryWithPosition(
-                        position ->
-                                transaction -> {
-                                    new Thread(change).start();
-                                    change.get(1, TimeUnit.MINUTES);
-                                    return position + ": " + get(transaction, "a").orElseThrow();
-                                });
+                store.queryWithPosition(position ->
+                        transaction -> {
+                            new Thread(change).start();
+                            change.get(1, TimeUnit.MINUTES);
+                            return position + ": " + get(transaction, "a").orElseThrow();
+                        });
 
         // A store need not offer such queries.
         assertThat(seen.orElse("2: 1")).isEqualTo("2: 1");
@@ -397,10 +389,8 @@ public abstract class TransactionalStoreTck<T> {
         TransactionalStore<T> target = create("other");
         commitState(target, 2, "2");
 
-        assertThatThrownBy(
-                        () ->
-                                target.restore(
-                                        9, new ByteArrayInputStream(whole, 0, whole.length / 2)))
+        assertThatThrownBy(() ->
+                        target.restore(9, new ByteArrayInputStream(whole, 0, whole.length / 2)))
                 .isInstanceOf(IOException.class);
 
         assertState(target, 2, "2");

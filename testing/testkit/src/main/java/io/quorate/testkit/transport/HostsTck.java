@@ -354,11 +354,8 @@ public abstract class HostsTck {
                 "small envelopes to stop on both channels",
                 () -> {
                     Stream.of(Channel.values())
-                            .forEach(
-                                    channel ->
-                                            one.send(
-                                                    channel,
-                                                    envelope(ONE, TWO, Bytes.utf8("probe"))));
+                            .forEach(channel ->
+                                    one.send(channel, envelope(ONE, TWO, Bytes.utf8("probe"))));
                     int now = atTwo.all.size();
                     if (arrived.getAndSet(now) != now) {
                         arrivedNanos.set(System.nanoTime());

@@ -35,10 +35,9 @@ final class MovedName {
                         .newInstance();
         String name = args[2];
         provider.addressProblem(name + ":1")
-                .ifPresent(
-                        problem -> {
-                            throw new AssertionError(problem);
-                        });
+                .ifPresent(problem -> {
+                    throw new AssertionError(problem);
+                });
         Path hosts = Path.of(args[1]);
         try (TransportRig rig = new TransportRig(provider)) {
             TransportRig.Arrivals arrivals = new TransportRig.Arrivals();

@@ -238,15 +238,12 @@ public abstract class NetworkTck extends NetworkFixture {
         proxy.throttle(Direction.TO_TARGET, 1 << 20);
         int chunks = 400;
         Thread transfer =
-                new Thread(
-                        () -> {
-                            Envelope chunk = envelope(ONE, TWO, Bytes.wrap(new byte[100_000]));
-                            for (int i = 0; i < chunks; i++) {
-                                await(
-                                        "queue capacity",
-                                        () -> one.send(Channel.BULK, chunk) || !isUp(one));
-                            }
-                        });
+                new Thread(() -> {
+                    Envelope chunk = envelope(ONE, TWO, Bytes.wrap(new byte[100_000]));
+                    for (int i = 0; i < chunks; i++) {
+                        await("queue capacity", () -> one.send(Channel.BULK, chunk) || !isUp(one));
+                    }
+                });
         transfer.start();
         await("the transfer to start", () -> bulk.get() > 0);
         for (int i = 0; i < 20; i++) {

@@ -301,12 +301,9 @@ public abstract class TlsTck {
         Transport open = rig.create(handshake(ONE), "0.0.0.0:0", PATIENT);
         assertThatThrownBy(open::start)
                 .isInstanceOf(ConsensusException.class)
-                .satisfies(
-                        e ->
-                                assertProblem(
-                                        String.valueOf(e.getMessage()),
-                                        "0.0.0.0",
-                                        "insecure = true"));
+                .satisfies(e ->
+                        assertProblem(
+                                String.valueOf(e.getMessage()), "0.0.0.0", "insecure = true"));
         Transport bound =
                 rig.create(handshake(ONE), "localhost:0", with(PATIENT, "bind", "0.0.0.0"));
         assertThatThrownBy(bound::start)

@@ -69,15 +69,14 @@ abstract class TransportDeliveryTck extends TransportFixture {
             ends[end] = create(handshake(self));
             ends[end].listen(
                     0,
-                    EnvelopeListener.prompt(
-                            (channel, envelope) -> {
-                                within.addAndGet(busy.get() ? 1 : 0);
-                                busy.set(true);
-                                if (answers.incrementAndGet() < rounds) {
-                                    ends[mine].send(channel, answer);
-                                }
-                                busy.set(false);
-                            }));
+                    EnvelopeListener.prompt((channel, envelope) -> {
+                        within.addAndGet(busy.get() ? 1 : 0);
+                        busy.set(true);
+                        if (answers.incrementAndGet() < rounds) {
+                            ends[mine].send(channel, answer);
+                        }
+                        busy.set(false);
+                    }));
             ends[end].start();
         }
         introduce(ends);
@@ -316,16 +315,15 @@ abstract class TransportDeliveryTck extends TransportFixture {
         for (int sender = 0; sender < 4; sender++) {
             byte fill = (byte) sender;
             senders.add(
-                    new Thread(
-                            () -> {
-                                for (int i = 0; i < 200; i++) {
-                                    byte[] bytes = new byte[i * 5];
-                                    Arrays.fill(bytes, fill);
-                                    Envelope next = envelope(ONE, TWO, Bytes.wrap(bytes));
-                                    sent.add(next);
-                                    await("queue capacity", () -> one.send(Channel.MESSAGES, next));
-                                }
-                            }));
+                    new Thread(() -> {
+                        for (int i = 0; i < 200; i++) {
+                            byte[] bytes = new byte[i * 5];
+                            Arrays.fill(bytes, fill);
+                            Envelope next = envelope(ONE, TWO, Bytes.wrap(bytes));
+                            sent.add(next);
+                            await("queue capacity", () -> one.send(Channel.MESSAGES, next));
+                        }
+                    }));
         }
         senders.forEach(Thread::start);
         for (Thread sender : senders) {

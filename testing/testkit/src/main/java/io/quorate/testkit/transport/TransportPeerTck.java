@@ -77,11 +77,10 @@ abstract class TransportPeerTck extends TransportDeliveryTck {
      */
     private boolean isRefused(PeerLink link, String expected, String found) {
         return link.problem()
-                .filter(
-                        text ->
-                                !runsOptionalChecks()
-                                        || (text.contains("'" + expected + "'")
-                                                && text.contains("'" + found + "'")))
+                .filter(text ->
+                        !runsOptionalChecks()
+                                || (text.contains("'" + expected + "'")
+                                        && text.contains("'" + found + "'")))
                 .isPresent();
     }
 

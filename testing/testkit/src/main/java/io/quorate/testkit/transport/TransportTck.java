@@ -33,12 +33,11 @@ public abstract class TransportTck extends TransportPeerTck {
         two.start();
         introduce(one, two);
         Thread sender =
-                new Thread(
-                        () -> {
-                            while (!stop.get()) {
-                                one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
-                            }
-                        });
+                new Thread(() -> {
+                    while (!stop.get()) {
+                        one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
+                    }
+                });
         sender.start();
         await("the first to arrive", () -> arrived.get() > 100);
         two.close();

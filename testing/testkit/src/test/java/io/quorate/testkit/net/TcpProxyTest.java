@@ -109,14 +109,13 @@ class TcpProxyTest {
     void aThrottledDirectionMakesItsWriterWait() throws Exception {
         proxy.throttle(Direction.TO_TARGET, 1_000);
         Thread writer =
-                new Thread(
-                        () -> {
-                            try {
-                                client.getOutputStream().write(new byte[16 << 20]);
-                            } catch (IOException e) {
-                                return;
-                            }
-                        });
+                new Thread(() -> {
+                    try {
+                        client.getOutputStream().write(new byte[16 << 20]);
+                    } catch (IOException e) {
+                        return;
+                    }
+                });
         writer.start();
         assertThat(server.getInputStream().readNBytes(100)).hasSize(100);
         assertThat(writer.isAlive()).as("16 MiB do not fit into buffers").isTrue();

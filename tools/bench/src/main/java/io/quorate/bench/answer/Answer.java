@@ -87,14 +87,9 @@ public record Answer(
         List<String> sentences = new ArrayList<>();
         pair.stream()
                 .filter(each -> each.ratio() == null && each.better() == null)
-                .forEach(
-                        each ->
-                                sentences.add(
-                                        "After "
-                                                + each.condition()
-                                                + ", "
-                                                + each.difference()
-                                                + "."));
+                .forEach(each ->
+                        sentences.add(
+                                "After " + each.condition() + ", " + each.difference() + "."));
         if (pair.stream().anyMatch(each -> each.ratio() != null && !canTell(each))) {
             sentences.add("One round is too few to compare " + left + " and " + right + ".");
         }
@@ -103,13 +98,9 @@ public record Answer(
         List<String> alike =
                 Stream.of(Aspect.values())
                         .filter(aspect -> about(aspect, pair).findAny().isPresent())
-                        .filter(
-                                aspect ->
-                                        about(aspect, pair)
-                                                .allMatch(
-                                                        each ->
-                                                                canTell(each)
-                                                                        && each.better() == null))
+                        .filter(aspect ->
+                                about(aspect, pair)
+                                        .allMatch(each -> canTell(each) && each.better() == null))
                         .map(aspect -> aspect.noun)
                         .toList();
         if (!alike.isEmpty()) {
@@ -171,14 +162,13 @@ public record Answer(
                             "None is clearly ahead. To keep to " + first.name(), first.config()));
         }
         return strengths.entrySet().stream()
-                .map(
-                        each ->
-                                new Choice(
-                                        "For %s, choose %s"
-                                                .formatted(
-                                                        listed(each.getValue(), "and"),
-                                                        each.getKey().name()),
-                                        each.getKey().config()))
+                .map(each ->
+                        new Choice(
+                                "For %s, choose %s"
+                                        .formatted(
+                                                listed(each.getValue(), "and"),
+                                                each.getKey().name()),
+                                each.getKey().config()))
                 .toList();
     }
 
@@ -188,14 +178,10 @@ public record Answer(
         Map<Integer, List<Candidate>> byScore =
                 candidates.stream()
                         .collect(
-                                groupingBy(
-                                        candidate ->
-                                                about(aspect, findings)
-                                                        .mapToInt(
-                                                                each ->
-                                                                        each.scoreOf(
-                                                                                candidate.name()))
-                                                        .sum()));
+                                groupingBy(candidate ->
+                                        about(aspect, findings)
+                                                .mapToInt(each -> each.scoreOf(candidate.name()))
+                                                .sum()));
         return byScore.entrySet().stream()
                 .filter(each -> each.getKey() > 0)
                 .max(Map.Entry.comparingByKey())

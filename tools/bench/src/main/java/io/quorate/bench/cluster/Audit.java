@@ -46,14 +46,13 @@ public record Audit(
         BitSet unexpected = new BitSet();
         for (Consumer<LongConsumer> reader : nodeReaders) {
             BitSet stored = new BitSet();
-            reader.accept(
-                    found -> {
-                        int number = Math.toIntExact(found);
-                        if (stored.get(number)) {
-                            twice.set(number);
-                        }
-                        stored.set(number);
-                    });
+            reader.accept(found -> {
+                int number = Math.toIntExact(found);
+                if (stored.get(number)) {
+                    twice.set(number);
+                }
+                stored.set(number);
+            });
             lost.or(log.lost(stored));
             unexpected.or(log.unexpected(stored));
         }

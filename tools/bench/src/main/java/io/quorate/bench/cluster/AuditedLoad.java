@@ -53,14 +53,13 @@ public final class AuditedLoad implements AutoCloseable {
         int number = log.begin();
         long begin = System.nanoTime();
         return write.apply(number)
-                .thenApply(
-                        outcome -> {
-                            log.complete(number, outcome);
-                            if (outcome.isDone()) {
-                                timeline.acknowledged(begin, System.nanoTime());
-                            }
-                            return outcome;
-                        });
+                .thenApply(outcome -> {
+                    log.complete(number, outcome);
+                    if (outcome.isDone()) {
+                        timeline.acknowledged(begin, System.nanoTime());
+                    }
+                    return outcome;
+                });
     }
 
     public Timeline timeline() {

@@ -65,13 +65,12 @@ public record ReportedStatus(
 
     private static Work ofCounters(Map<String, Long> counters) {
         Map<Cost, Long> counts = new EnumMap<>(Cost.class);
-        COUNTERS.forEach(
-                (name, cost) -> {
-                    Long count = counters.get(name);
-                    if (count != null) {
-                        counts.put(cost, count);
-                    }
-                });
+        COUNTERS.forEach((name, cost) -> {
+            Long count = counters.get(name);
+            if (count != null) {
+                counts.put(cost, count);
+            }
+        });
         return new Work(counts);
     }
 

@@ -78,13 +78,12 @@ public final class BenchmarkRun {
         }
         System.setProperty(Machine.COMMAND_PROPERTY, commandLine());
         try {
-            return EndedByShutdown.run(
-                    () -> {
-                        R report = benchmark.run(this::progress);
-                        boolean good = printer.test(report, command.commandLine().getOut());
-                        write(view, report);
-                        return good ? ExitCode.DONE : ExitCode.FAILED;
-                    });
+            return EndedByShutdown.run(() -> {
+                R report = benchmark.run(this::progress);
+                boolean good = printer.test(report, command.commandLine().getOut());
+                write(view, report);
+                return good ? ExitCode.DONE : ExitCode.FAILED;
+            });
         } catch (InterruptedException e) {
             progress("interrupted");
             return ExitCode.FAILED;

@@ -67,10 +67,8 @@ final class CounterBenchmark {
         boolean isExact() {
             return digestsEqual
                     && counted.values().stream()
-                            .allMatch(
-                                    count ->
-                                            count >= acknowledged
-                                                    && count <= acknowledged + unknown);
+                            .allMatch(count ->
+                                    count >= acknowledged && count <= acknowledged + unknown);
         }
     }
 

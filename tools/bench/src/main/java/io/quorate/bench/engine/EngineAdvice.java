@@ -105,11 +105,8 @@ final class EngineAdvice {
                     .forEach(engine -> caveats.add(engine + " has NO fail-over."));
         }
         engines(all, parts -> !ConfigLines.isFitForProduction(parts.engine()))
-                .forEach(
-                        engine ->
-                                caveats.add(
-                                        engine
-                                                + " is not for production, and is never recommended."));
+                .forEach(engine ->
+                        caveats.add(engine + " is not for production, and is never recommended."));
         return caveats;
     }
 

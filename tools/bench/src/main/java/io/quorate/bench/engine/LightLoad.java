@@ -95,14 +95,13 @@ final class LightLoad implements Target {
         long begun = System.nanoTime();
         return call.follow(
                 replica.submit(command)
-                        .thenApply(
-                                outcome -> {
-                                    bytesInFlight.addAndGet(-command.size());
-                                    if (outcome.isDone()) {
-                                        timeline.acknowledged(begun, System.nanoTime());
-                                    }
-                                    return outcome;
-                                }));
+                        .thenApply(outcome -> {
+                            bytesInFlight.addAndGet(-command.size());
+                            if (outcome.isDone()) {
+                                timeline.acknowledged(begun, System.nanoTime());
+                            }
+                            return outcome;
+                        }));
     }
 
     @Override

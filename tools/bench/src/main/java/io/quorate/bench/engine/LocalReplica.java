@@ -85,13 +85,12 @@ final class LocalReplica implements EngineNode {
                         config.settingsOf(Section.ofTransport(parts.transport())))
                 .storage(parts.storage(), config.settingsOf(Section.ofStorage(parts.storage())))
                 .limits(ReplicaConfig.limitsOf(parts))
-                .transportFactory(
-                        (provider, context) -> {
-                            RoutedTransport routed =
-                                    new RoutedTransport(provider, context, config.routes());
-                            transport = routed;
-                            return routed;
-                        })
+                .transportFactory((provider, context) -> {
+                    RoutedTransport routed =
+                            new RoutedTransport(provider, context, config.routes());
+                    transport = routed;
+                    return routed;
+                })
                 .start();
     }
 
@@ -123,12 +122,9 @@ final class LocalReplica implements EngineNode {
     public CompletableFuture<Outcome> read() {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         replica.read(readMode, () -> Outcome.DONE)
-                .whenComplete(
-                        (done, failure) ->
-                                outcome.complete(
-                                        failure == null
-                                                ? done
-                                                : Outcome.refused(failure.toString())));
+                .whenComplete((done, failure) ->
+                        outcome.complete(
+                                failure == null ? done : Outcome.refused(failure.toString())));
         return outcome;
     }
 
@@ -144,19 +140,15 @@ final class LocalReplica implements EngineNode {
     public CompletableFuture<Agreement> compareStates(int failed) {
         return replica.admin()
                 .digest()
-                .handle(
-                        (comparison, failure) ->
-                                failure == null
-                                        ? Agreement.of(
-                                                comparison.members().stream()
-                                                        .filter(
-                                                                each ->
-                                                                        each.node().value()
-                                                                                != failed)
-                                                        .toList())
-                                        : new Agreement(
-                                                Agreement.Verdict.NOT_COMPARED,
-                                                CommandRunner.message(failure)))
+                .handle((comparison, failure) ->
+                        failure == null
+                                ? Agreement.of(
+                                        comparison.members().stream()
+                                                .filter(each -> each.node().value() != failed)
+                                                .toList())
+                                : new Agreement(
+                                        Agreement.Verdict.NOT_COMPARED,
+                                        CommandRunner.message(failure)))
                 .toCompletableFuture();
     }
 
@@ -187,10 +179,8 @@ final class LocalReplica implements EngineNode {
     private static CompletableFuture<Outcome> outcome(
             CompletionStage<Bytes> submitted, Function<Bytes, Outcome> ofResult) {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-        submitted.whenComplete(
-                (result, failure) ->
-                        outcome.complete(
-                                failure == null ? ofResult.apply(result) : outcome(failure)));
+        submitted.whenComplete((result, failure) ->
+                outcome.complete(failure == null ? ofResult.apply(result) : outcome(failure)));
         return outcome;
     }
 

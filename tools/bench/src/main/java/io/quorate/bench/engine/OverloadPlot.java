@@ -22,13 +22,13 @@ record OverloadPlot(double capacity, List<Step> steps) {
             drawn.append(curve(curves.get(i), i));
         }
         return """
-                <svg xmlns="http://www.w3.org/2000/svg" width="700" height="%1$s" viewBox="0 0 700 %1$s" font-family="sans-serif" font-size="13">
-                <title>Successful calls a second, by offered calls a second</title>
-                <rect width="700" height="%1$s" fill="#fff"/>
-                <text x="80" y="28" font-size="15">Successful calls a second, at a capacity of %2$s</text>
-                <text x="370" y="355" text-anchor="middle">offered calls a second</text>
-                %3$s</svg>
-                """
+        <svg xmlns="http://www.w3.org/2000/svg" width="700" height="%1$s" viewBox="0 0 700 %1$s" font-family="sans-serif" font-size="13">
+        <title>Successful calls a second, by offered calls a second</title>
+        <rect width="700" height="%1$s" fill="#fff"/>
+        <text x="80" y="28" font-size="15">Successful calls a second, at a capacity of %2$s</text>
+        <text x="370" y="355" text-anchor="middle">offered calls a second</text>
+        %3$s</svg>
+        """
                 .formatted(LEGEND_TOP + LEGEND_LINE * curves.size(), Math.round(capacity), drawn);
     }
 
@@ -61,9 +61,9 @@ record OverloadPlot(double capacity, List<Step> steps) {
                         .map(step -> x(step.offered()) + "," + y(step.succeeded()))
                         .collect(Collectors.joining(" "));
         return """
-                <g fill="none" stroke="%1$s" stroke-width="2" stroke-dasharray="%2$s"><polyline points="%3$s"/><path d="M80 %4$sh30"/></g>
-                <text x="118" y="%4$s" dy="4">%5$s</text>
-                """
+        <g fill="none" stroke="%1$s" stroke-width="2" stroke-dasharray="%2$s"><polyline points="%3$s"/><path d="M80 %4$sh30"/></g>
+        <text x="118" y="%4$s" dy="4">%5$s</text>
+        """
                 .formatted(
                         COLORS.get(index % COLORS.size()),
                         index % 2 == 0 ? "none" : "6",

@@ -52,13 +52,12 @@ public final class FrameClient {
         CompletableFuture<Outcome> response = send(kind, content);
         flush();
         return response.orTimeout(ASK_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .thenApply(
-                        outcome -> {
-                            if (!outcome.isDone()) {
-                                throw new IllegalStateException(outcome.message());
-                            }
-                            return FrameServer.GSON.fromJson(outcome.message(), type);
-                        });
+                .thenApply(outcome -> {
+                    if (!outcome.isDone()) {
+                        throw new IllegalStateException(outcome.message());
+                    }
+                    return FrameServer.GSON.fromJson(outcome.message(), type);
+                });
     }
 
     private synchronized void connectOnce() throws IOException {

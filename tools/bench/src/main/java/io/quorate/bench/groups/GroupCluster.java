@@ -96,10 +96,8 @@ final class GroupCluster {
                 "gone to sleep",
                 all ->
                         all.stream()
-                                .allMatch(
-                                        status ->
-                                                status.asleep() == groups
-                                                        && status.leaderless() == 0));
+                                .allMatch(status ->
+                                        status.asleep() == groups && status.leaderless() == 0));
     }
 
     private GroupsReport.Course await(

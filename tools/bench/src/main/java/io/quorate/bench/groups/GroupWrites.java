@@ -40,16 +40,15 @@ final class GroupWrites {
     CompletableFuture<Outcome> write(ChildNode node, int group) {
         int number = next.getAndIncrement(group);
         return node.write(group, number, bytes)
-                .thenApply(
-                        outcome -> {
-                            if (outcome.isDone()) {
-                                BitSet numbers = acknowledged.get(group);
-                                synchronized (numbers) {
-                                    numbers.set(number);
-                                }
-                            }
-                            return outcome;
-                        });
+                .thenApply(outcome -> {
+                    if (outcome.isDone()) {
+                        BitSet numbers = acknowledged.get(group);
+                        synchronized (numbers) {
+                            numbers.set(number);
+                        }
+                    }
+                    return outcome;
+                });
     }
 
     /**

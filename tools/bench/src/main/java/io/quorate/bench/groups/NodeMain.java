@@ -109,15 +109,14 @@ public final class NodeMain {
             throws InterruptedException, ExecutionException {
         List<Callable<Replica>> additions =
                 IntStream.range(0, states.size())
-                        .<Callable<Replica>>mapToObj(
-                                group ->
-                                        () ->
-                                                node.add(
-                                                        group,
-                                                        members,
-                                                        states.get(group),
-                                                        engines.get(group % engines.size()),
-                                                        Map.of()))
+                        .<Callable<Replica>>mapToObj(group ->
+                                () ->
+                                        node.add(
+                                                group,
+                                                members,
+                                                states.get(group),
+                                                engines.get(group % engines.size()),
+                                                Map.of()))
                         .toList();
         ExecutorService threads = Executors.newFixedThreadPool(ADDING_THREADS);
         try {
@@ -148,11 +147,8 @@ public final class NodeMain {
         return replica(group)
                 .submit(command)
                 .toCompletableFuture()
-                .handle(
-                        (result, failure) ->
-                                failure == null
-                                        ? Outcome.DONE
-                                        : Outcome.unknown(failure.toString()));
+                .handle((result, failure) ->
+                        failure == null ? Outcome.DONE : Outcome.unknown(failure.toString()));
     }
 
     private CompletableFuture<Outcome> contents(int group) {
@@ -163,9 +159,8 @@ public final class NodeMain {
         return replica(group)
                 .read(query)
                 .toCompletableFuture()
-                .exceptionally(
-                        failure ->
-                                Outcome.refused("group " + group + " cannot be read: " + failure));
+                .exceptionally(failure ->
+                        Outcome.refused("group " + group + " cannot be read: " + failure));
     }
 
     private TypedReplica<Bytes, Bytes> replica(int group) {

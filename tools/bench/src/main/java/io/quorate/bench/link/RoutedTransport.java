@@ -41,13 +41,12 @@ public final class RoutedTransport implements Transport {
 
     private List<Member> routed(List<Member> members) {
         return members.stream()
-                .map(
-                        member ->
-                                new Member(
-                                        member.id(),
-                                        routes.get(member.id().value() - 1),
-                                        member.clientAddress(),
-                                        member.role()))
+                .map(member ->
+                        new Member(
+                                member.id(),
+                                routes.get(member.id().value() - 1),
+                                member.clientAddress(),
+                                member.role()))
                 .toList();
     }
 

@@ -98,14 +98,13 @@ public final class Load implements AutoCloseable {
             if (future.isDone()) {
                 return future.join();
             }
-            future.whenComplete(
-                    (outcome, failure) -> {
-                        if (failure == null) {
-                            complete(outcome);
-                        } else {
-                            abort(failure);
-                        }
-                    });
+            future.whenComplete((outcome, failure) -> {
+                if (failure == null) {
+                    complete(outcome);
+                } else {
+                    abort(failure);
+                }
+            });
             return null;
         }
 

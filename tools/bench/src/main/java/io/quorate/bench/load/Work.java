@@ -28,13 +28,12 @@ public record Work(Map<Cost, Long> counts) {
 
     private Work plus(Work other) {
         Map<Cost, Long> sums = new EnumMap<>(Cost.class);
-        counts.forEach(
-                (cost, count) -> {
-                    Long more = other.counts.get(cost);
-                    if (more != null) {
-                        sums.put(cost, count + more);
-                    }
-                });
+        counts.forEach((cost, count) -> {
+            Long more = other.counts.get(cost);
+            if (more != null) {
+                sums.put(cost, count + more);
+            }
+        });
         return new Work(sums);
     }
 
@@ -48,11 +47,10 @@ public record Work(Map<Cost, Long> counts) {
 
     /** Every cost of one of the operations since an earlier reading; NaN unless both have it. */
     Map<Cost, Double> perOpSince(Work before, double operations) {
-        return Cost.each(
-                cost -> {
-                    Long first = before.counts.get(cost);
-                    Long last = counts.get(cost);
-                    return first == null || last == null ? Double.NaN : (last - first) / operations;
-                });
+        return Cost.each(cost -> {
+            Long first = before.counts.get(cost);
+            Long last = counts.get(cost);
+            return first == null || last == null ? Double.NaN : (last - first) / operations;
+        });
     }
 }

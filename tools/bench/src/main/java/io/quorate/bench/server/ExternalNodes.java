@@ -81,15 +81,14 @@ record ExternalNodes(Map<String, StatusReply> statuses) {
     /** The nodes with these numbers, as the namespace of {@code config} sees them. */
     Cluster<?> cluster(KvClientConfig config, IntPredicate numbers, Closer closer) {
         List<Node> nodes = new ArrayList<>();
-        statuses.forEach(
-                (address, status) -> {
-                    if (numbers.test(status.getNode())) {
-                        nodes.add(
-                                new Node(
-                                        NodeId.of(Math.max(1, status.getNode())),
-                                        connect(withShortTimeout(config).onlyAt(address), closer)));
-                    }
-                });
+        statuses.forEach((address, status) -> {
+            if (numbers.test(status.getNode())) {
+                nodes.add(
+                        new Node(
+                                NodeId.of(Math.max(1, status.getNode())),
+                                connect(withShortTimeout(config).onlyAt(address), closer)));
+            }
+        });
         return new Cluster<>("the running cluster", nodes, config.timeout());
     }
 }

@@ -88,12 +88,9 @@ final class KeyValueTargets {
             }
             Mutation[] puts =
                     IntStream.range(from, Math.min(count, from + batch))
-                            .mapToObj(
-                                    key ->
-                                            new Mutation.Put(
-                                                    columnFamily,
-                                                    key(size, key),
-                                                    Noise.ofSize(size)))
+                            .mapToObj(key ->
+                                    new Mutation.Put(
+                                            columnFamily, key(size, key), Noise.ofSize(size)))
                             .toArray(Mutation[]::new);
             Outcome outcome = Outcome.of(clients.get(0).commit(Transaction.blind(puts))).join();
             if (!outcome.isDone()) {
@@ -143,10 +140,9 @@ final class KeyValueTargets {
             Bytes key = key(size, number);
             Bytes value = Noise.ofSize(size);
             return nextClient()
-                    .run(
-                            tx ->
-                                    tx.get(columnFamily, key)
-                                            .thenAccept(old -> tx.put(columnFamily, key, value)))
+                    .run(tx ->
+                            tx.get(columnFamily, key)
+                                    .thenAccept(old -> tx.put(columnFamily, key, value)))
                     .whenComplete((result, failure) -> keysInUse.release(number));
         }
 

@@ -380,11 +380,8 @@ final class ServerOptions extends ClusterOptions {
         lines.add("# for a cluster that has run before:");
         lines.add(
                 Section.ofEngine(chosen.engine()).valuesOf(given).entrySet().stream()
-                        .map(
-                                each ->
-                                        " --set "
-                                                + ShellWord.of(
-                                                        each.getKey() + "=" + each.getValue()))
+                        .map(each ->
+                                " --set " + ShellWord.of(each.getKey() + "=" + each.getValue()))
                         .collect(
                                 Collectors.joining(
                                         "",

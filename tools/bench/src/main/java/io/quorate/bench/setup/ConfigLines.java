@@ -19,13 +19,12 @@ public final class ConfigLines {
     public static boolean isFitForProduction(String engine) {
         return Providers.engines()
                 .find(engine)
-                .filter(
-                        found ->
-                                found.capabilities()
-                                        .containsAll(
-                                                List.of(
-                                                        Capability.DURABLE_DECISIONS,
-                                                        Capability.FAIL_OVER)))
+                .filter(found ->
+                        found.capabilities()
+                                .containsAll(
+                                        List.of(
+                                                Capability.DURABLE_DECISIONS,
+                                                Capability.FAIL_OVER)))
                 .isPresent();
     }
 
@@ -33,23 +32,17 @@ public final class ConfigLines {
     public static List<String> toml(Map<String, String> settings) {
         Map<String, List<String>> sections = new TreeMap<>();
         new TreeMap<>(settings)
-                .forEach(
-                        (key, value) -> {
-                            int dot = key.lastIndexOf('.');
-                            boolean isBare = value.matches("true|false|0|[1-9]\\d*");
-                            sections.computeIfAbsent(
-                                            key.substring(0, dot), name -> new ArrayList<>())
-                                    .add(
-                                            key.substring(dot + 1)
-                                                    + " = "
-                                                    + (isBare ? value : quoted(value)));
-                        });
-        List<String> lines = new ArrayList<>();
-        sections.forEach(
-                (name, own) -> {
-                    lines.add("[" + name + "]");
-                    lines.addAll(own);
+                .forEach((key, value) -> {
+                    int dot = key.lastIndexOf('.');
+                    boolean isBare = value.matches("true|false|0|[1-9]\\d*");
+                    sections.computeIfAbsent(key.substring(0, dot), name -> new ArrayList<>())
+                            .add(key.substring(dot + 1) + " = " + (isBare ? value : quoted(value)));
                 });
+        List<String> lines = new ArrayList<>();
+        sections.forEach((name, own) -> {
+            lines.add("[" + name + "]");
+            lines.addAll(own);
+        });
         if (new Variant(0, "", settings).readMode().equals(ReadMode.LEASE)) {
             lines.add("# only reads in the mode LEASE use the lease");
         }

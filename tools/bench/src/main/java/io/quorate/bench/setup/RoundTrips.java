@@ -85,11 +85,10 @@ final class RoundTrips {
     private static List<List<Duration>> table(
             int nodes, BiFunction<Integer, Integer, Duration> between) {
         return IntStream.range(0, nodes)
-                .mapToObj(
-                        a ->
-                                IntStream.range(0, nodes)
-                                        .mapToObj(b -> a == b ? Duration.ZERO : between.apply(a, b))
-                                        .toList())
+                .mapToObj(a ->
+                        IntStream.range(0, nodes)
+                                .mapToObj(b -> a == b ? Duration.ZERO : between.apply(a, b))
+                                .toList())
                 .toList();
     }
 }

@@ -73,12 +73,11 @@ public record Section(String name, Provider provider) {
 
     private static <V> Map<String, V> within(String section, Map<String, V> all) {
         Map<String, V> own = new TreeMap<>();
-        all.forEach(
-                (key, value) -> {
-                    if (key.startsWith(section + ".") && key.lastIndexOf('.') == section.length()) {
-                        own.put(key.substring(section.length() + 1), value);
-                    }
-                });
+        all.forEach((key, value) -> {
+            if (key.startsWith(section + ".") && key.lastIndexOf('.') == section.length()) {
+                own.put(key.substring(section.length() + 1), value);
+            }
+        });
         return own;
     }
 }

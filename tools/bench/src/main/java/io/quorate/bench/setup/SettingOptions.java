@@ -181,11 +181,10 @@ public final class SettingOptions {
         Map<String, String> settings = new TreeMap<>();
         fixed().forEach((key, value) -> put(key, value, sections, settings));
         List<String> label = new ArrayList<>();
-        varied.forEach(
-                (key, values) -> {
-                    put(key, values.get(number - 1), sections, settings);
-                    label.add(lastWord(key) + "=" + values.get(number - 1));
-                });
+        varied.forEach((key, values) -> {
+            put(key, values.get(number - 1), sections, settings);
+            label.add(lastWord(key) + "=" + values.get(number - 1));
+        });
         return new Variant(number, String.join(" ", label), settings);
     }
 
@@ -207,12 +206,11 @@ public final class SettingOptions {
     /** The setting that a typed key means among these parts, under its whole key. */
     private static Optional<Setting> resolve(String key, List<Section> sections) {
         return sections.stream()
-                .flatMap(
-                        section ->
-                                section
-                                        .find(key)
-                                        .map(own -> own.withKey(section.name() + "." + own.key()))
-                                        .stream())
+                .flatMap(section ->
+                        section
+                                .find(key)
+                                .map(own -> own.withKey(section.name() + "." + own.key()))
+                                .stream())
                 .findFirst();
     }
 

@@ -39,10 +39,9 @@ public record Variant(int number, String label, Map<String, String> settings) {
     public ReadMode readMode() {
         boolean hasLeases =
                 settings.entrySet().stream()
-                        .anyMatch(
-                                each ->
-                                        each.getKey().endsWith("." + SettingOptions.LEASE_READS)
-                                                && each.getValue().equals("true"));
+                        .anyMatch(each ->
+                                each.getKey().endsWith("." + SettingOptions.LEASE_READS)
+                                        && each.getValue().equals("true"));
         return hasLeases ? ReadMode.LEASE : ReadMode.LINEARIZABLE;
     }
 }

@@ -87,14 +87,13 @@ final class Caveats {
         checks.stream()
                 .filter(each -> each.has(Agreement.Verdict.NOT_COMPARED))
                 .findFirst()
-                .ifPresent(
-                        check ->
-                                caveats.add(
-                                        "Those of %s could not be compared: %s."
-                                                .formatted(
-                                                        check.combination(),
-                                                        Objects.requireNonNull(check.agreement())
-                                                                .detail())));
+                .ifPresent(check ->
+                        caveats.add(
+                                "Those of %s could not be compared: %s."
+                                        .formatted(
+                                                check.combination(),
+                                                Objects.requireNonNull(check.agreement())
+                                                        .detail())));
     }
 
     private void addRejections() {

@@ -75,20 +75,16 @@ final class ClusterAnswer {
                 seen.samples().stream()
                         .filter(sample -> sample.measured().combination().equals(combination))
                         .filter(sample -> sample.failures() > 0)
-                        .map(
-                                sample ->
-                                        "operations FAILED at %s: %s"
-                                                .formatted(
-                                                        sample.measured().workload(),
-                                                        sample.why()));
+                        .map(sample ->
+                                "operations FAILED at %s: %s"
+                                        .formatted(sample.measured().workload(), sample.why()));
         Stream<String> outages =
                 seen.failOvers().stream()
                         .filter(each -> each.combination().equals(combination) && !each.hasEnded())
-                        .map(
-                                each ->
-                                        "the fail-over after "
-                                                + each.failure().describe()
-                                                + " had NO END; --fail-over none leaves it out");
+                        .map(each ->
+                                "the fail-over after "
+                                        + each.failure().describe()
+                                        + " had NO END; --fail-over none leaves it out");
         return Stream.of(states, breakdowns, failures, outages)
                 .flatMap(Function.identity())
                 .findFirst()

@@ -88,14 +88,11 @@ public abstract class ClusterOptions {
     /** The clusters that are compared. */
     public final List<Combination> combinations() {
         return parts().stream()
-                .flatMap(
-                        parts ->
-                                settings.isGiven()
-                                        ? settings
-                                                .variants(sections(parts), nodesOf(parts))
-                                                .stream()
-                                                .map(parts::with)
-                                        : Stream.of(parts))
+                .flatMap(parts ->
+                        settings.isGiven()
+                                ? settings.variants(sections(parts), nodesOf(parts)).stream()
+                                        .map(parts::with)
+                                : Stream.of(parts))
                 .toList();
     }
 

@@ -99,13 +99,12 @@ public final class ClusterReportText {
                                 each -> List.of(each.combination(), each.failure().describe()),
                                 LinkedHashMap::new,
                                 mapping(ClusterReport.FailOver::pauseMillis, toList())))
-                .forEach(
-                        (names, pauses) ->
-                                table.row(
-                                        names.get(0),
-                                        names.get(1),
-                                        pause(Median.of(pauses)),
-                                        pause(Collections.max(pauses))));
+                .forEach((names, pauses) ->
+                        table.row(
+                                names.get(0),
+                                names.get(1),
+                                pause(Median.of(pauses)),
+                                pause(Collections.max(pauses))));
         table.print(out);
         out.println();
     }

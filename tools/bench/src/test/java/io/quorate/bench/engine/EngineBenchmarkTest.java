@@ -31,13 +31,11 @@ class EngineBenchmarkTest {
 
         assertThat(report.samples()).hasSize(4 * 4);
         assertThat(report.samples())
-                .allSatisfy(
-                        sample -> {
-                            assertThat(sample.opsPerSecond()).isPositive();
-                            assertThat(sample.p50Micros()).isPositive();
-                            assertThat(sample.maxMicros())
-                                    .isGreaterThanOrEqualTo(sample.p999Micros());
-                        });
+                .allSatisfy(sample -> {
+                    assertThat(sample.opsPerSecond()).isPositive();
+                    assertThat(sample.p50Micros()).isPositive();
+                    assertThat(sample.maxMicros()).isGreaterThanOrEqualTo(sample.p999Micros());
+                });
         assertThat(report.summaries()).hasSize(16);
         assertThat(report.comparisons()).hasSize(4 * 6);
         assertThat(report.comparisons().get(0).verdict())

@@ -131,14 +131,13 @@ class FailoverBenchmarkTest {
     void anInterruptEndsItAndClosesTheClusters() throws InterruptedException {
         FakeServers servers = new FakeServers().withoutSuccessor();
         Thread runner =
-                new Thread(
-                        () -> {
-                            try {
-                                run(TWO_ROUNDS, servers);
-                            } catch (IOException | InterruptedException e) {
-                                Thread.currentThread().interrupt();
-                            }
-                        });
+                new Thread(() -> {
+                    try {
+                        run(TWO_ROUNDS, servers);
+                    } catch (IOException | InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                });
         runner.start();
         while (servers.kills == 0) {
             Thread.sleep(5);

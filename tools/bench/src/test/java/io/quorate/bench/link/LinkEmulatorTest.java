@@ -81,11 +81,10 @@ class LinkEmulatorTest {
         long begin = System.nanoTime();
         List<CompletableFuture<Void>> senders =
                 connections.stream()
-                        .map(
-                                each ->
-                                        CompletableFuture.runAsync(
-                                                () -> sendAndClose(each, bytes),
-                                                task -> new Thread(task).start()))
+                        .map(each ->
+                                CompletableFuture.runAsync(
+                                        () -> sendAndClose(each, bytes),
+                                        task -> new Thread(task).start()))
                         .toList();
         for (Connection connection : connections) {
             assertThat(connection.far().getInputStream().readAllBytes()).isEqualTo(bytes);

@@ -29,11 +29,10 @@ class LoadTest {
     private int stop(Load load, Outcome outcome) throws Exception {
         load.close();
         FutureTask<Boolean> stop =
-                new FutureTask<>(
-                        () -> {
-                            load.stop();
-                            return true;
-                        });
+                new FutureTask<>(() -> {
+                    load.stop();
+                    return true;
+                });
         Threads.start("stop", stop);
         int completed = 0;
         while (!stop.isDone()) {

@@ -90,17 +90,14 @@ class NamespaceComparisonTest {
     @Test
     void usesTheSameNodesAndCleansUpAfterAnInterrupt() throws Exception {
         FutureTask<Cli> run =
-                new FutureTask<>(
-                        () ->
-                                quorate(
-                                        "bench server --engines=raft,paxos --operations=put --outstanding=1"
-                                                + " --seconds=600 --warm-up=0"));
+                new FutureTask<>(() ->
+                        quorate(
+                                "bench server --engines=raft,paxos --operations=put --outstanding=1"
+                                        + " --seconds=600 --warm-up=0"));
         Thread thread = new Thread(run, "interrupted");
         thread.start();
-        TestNodes.await(
-                () ->
-                        run.isDone()
-                                || scratch().stream().anyMatch(each -> each.getBytes() > 10_000));
+        TestNodes.await(() ->
+                run.isDone() || scratch().stream().anyMatch(each -> each.getBytes() > 10_000));
         List<NamespaceStatus> both = scratch();
         thread.interrupt();
 

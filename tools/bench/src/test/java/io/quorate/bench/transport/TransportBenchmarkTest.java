@@ -24,13 +24,11 @@ class TransportBenchmarkTest {
 
         assertThat(report.samples()).hasSize(5 * 2 * 2);
         assertThat(report.samples())
-                .allSatisfy(
-                        sample -> {
-                            assertThat(sample.envelopesPerSecond()).isPositive();
-                            assertThat(sample.p50Micros()).isPositive();
-                            assertThat(sample.p99Micros())
-                                    .isGreaterThanOrEqualTo(sample.p50Micros());
-                        });
+                .allSatisfy(sample -> {
+                    assertThat(sample.envelopesPerSecond()).isPositive();
+                    assertThat(sample.p50Micros()).isPositive();
+                    assertThat(sample.p99Micros()).isGreaterThanOrEqualTo(sample.p50Micros());
+                });
         assertThat(report.warmUps()).hasSize(10);
         assertThat(report.summaries())
                 .extracting(summary -> summary.measured().toString())

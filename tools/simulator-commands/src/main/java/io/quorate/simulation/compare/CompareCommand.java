@@ -116,35 +116,30 @@ public final class CompareCommand implements Callable<Integer> {
     /** Prints each course when it has run, since all together take a while. */
     private CompareReport runBuiltIn(Map<String, Course> courses, PrintWriter out) {
         List<CourseResult> results = new ArrayList<>();
-        courses.forEach(
-                (name, course) -> {
-                    List<Aspect> aspects =
-                            new ArrayList<>(List.of(Aspect.LATENCY, Aspect.TAIL, Aspect.BYTES));
-                    if (!course.happenings().isEmpty()) {
-                        aspects.add(Aspect.PAUSE);
-                    }
-                    CourseResult result =
-                            CourseResult.of(
-                                    name, course, entrants.in(course, true), times, aspects);
-                    results.add(result);
-                    if (!json) {
-                        if (times > 1 || !result.answer().problems().isEmpty()) {
-                            AnswerText.printSentences(result.answer(), out);
-                        }
-                        CompareReport.print(result, out);
-                    }
-                });
+        courses.forEach((name, course) -> {
+            List<Aspect> aspects =
+                    new ArrayList<>(List.of(Aspect.LATENCY, Aspect.TAIL, Aspect.BYTES));
+            if (!course.happenings().isEmpty()) {
+                aspects.add(Aspect.PAUSE);
+            }
+            CourseResult result =
+                    CourseResult.of(name, course, entrants.in(course, true), times, aspects);
+            results.add(result);
+            if (!json) {
+                if (times > 1 || !result.answer().problems().isEmpty()) {
+                    AnswerText.printSentences(result.answer(), out);
+                }
+                CompareReport.print(result, out);
+            }
+        });
         return new CompareReport(null, results, CAVEATS);
     }
 
     private CompareReport runOwn(Map<String, Course> courses) {
         List<Entrants.Entry> entries = entrants.in(courses.values().iterator().next(), false);
         List<CourseResult> results = new ArrayList<>();
-        courses.forEach(
-                (name, course) ->
-                        results.add(
-                                CourseResult.of(
-                                        name, course, entries, times, aspectsOfOwn(course))));
+        courses.forEach((name, course) ->
+                results.add(CourseResult.of(name, course, entries, times, aspectsOfOwn(course))));
         List<String> caveats = new ArrayList<>(CAVEATS);
         caveats.add(
                 0,

@@ -121,13 +121,12 @@ record CourseResult(String course, Answer answer, List<Row> results) {
         List<String> problems =
                 rows.stream()
                         .filter(row -> row.doneShare() < 1)
-                        .map(
-                                row ->
-                                        "With "
-                                                + row.engine()
-                                                + ", requests of "
-                                                + name
-                                                + " were LEFT WAITING.")
+                        .map(row ->
+                                "With "
+                                        + row.engine()
+                                        + ", requests of "
+                                        + name
+                                        + " were LEFT WAITING.")
                         .toList();
         return new CourseResult(
                 name,

@@ -182,12 +182,11 @@ final class Entrants {
             }
         }
         return contenders.stream()
-                .map(
-                        each ->
-                                new Entry(
-                                        Entrant.of(each),
-                                        new Candidate(each.name() + suffix, List.of()),
-                                        Variant.DEFAULTS))
+                .map(each ->
+                        new Entry(
+                                Entrant.of(each),
+                                new Candidate(each.name() + suffix, List.of()),
+                                Variant.DEFAULTS))
                 .toList();
     }
 }

@@ -57,13 +57,10 @@ final class BankLoad implements Load {
         if (number % 8 == 0) {
             history.saw(
                     "read " + number,
-                    exported.run(
-                            recorded ->
-                                    balances(
-                                            recorded,
-                                            KvNow.of(
-                                                    client.range(
-                                                            accounts(), ReadMode.LINEARIZABLE)))));
+                    exported.run(recorded ->
+                            balances(
+                                    recorded,
+                                    KvNow.of(client.range(accounts(), ReadMode.LINEARIZABLE)))));
         } else if (number % 8 == 4) {
             history.saw(
                     "transaction " + number,

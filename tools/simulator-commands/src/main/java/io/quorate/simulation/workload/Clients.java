@@ -63,15 +63,14 @@ final class Clients {
     /** Runs a transaction, and records the steps of its last attempt. */
     static <T> T transact(
             KvClient client, History history, BiFunction<KvTransaction, Transaction, T> body) {
-        return history.run(
-                recorded ->
-                        client.runNow(
-                                        LIMIT,
-                                        attempt -> {
-                                            recorded.retry();
-                                            return body.apply(attempt, recorded);
-                                        })
-                                .result());
+        return history.run(recorded ->
+                client.runNow(
+                                LIMIT,
+                                attempt -> {
+                                    recorded.retry();
+                                    return body.apply(attempt, recorded);
+                                })
+                        .result());
     }
 
     private void run() throws InterruptedException {

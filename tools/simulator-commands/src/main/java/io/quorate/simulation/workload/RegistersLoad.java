@@ -80,13 +80,12 @@ final class RegistersLoad implements Load {
             write = history.write(register, value);
         }
         try {
-            exported.run(
-                    recorded ->
-                            KvNow.of(
-                                    client.put(
-                                            Values.FAMILY,
-                                            key,
-                                            Values.written(recorded, key, value, number))));
+            exported.run(recorded ->
+                    KvNow.of(
+                            client.put(
+                                    Values.FAMILY,
+                                    key,
+                                    Values.written(recorded, key, value, number))));
         } catch (KvClientException e) {
             synchronized (history) {
                 history.refused(write);

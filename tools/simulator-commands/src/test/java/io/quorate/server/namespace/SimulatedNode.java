@@ -172,15 +172,12 @@ public final class SimulatedNode {
     /** They name the real folder, on which a world must not depend. */
     private static void dropProblems(NodeInfo.Builder info) {
         Map.copyOf(info.getNamespacesMap())
-                .forEach(
-                        (group, report) ->
-                                info.putNamespaces(
-                                        group,
-                                        report.toBuilder()
-                                                .setState(
-                                                        report.getState().toBuilder()
-                                                                .clearProblem())
-                                                .build()));
+                .forEach((group, report) ->
+                        info.putNamespaces(
+                                group,
+                                report.toBuilder()
+                                        .setState(report.getState().toBuilder().clearProblem())
+                                        .build()));
     }
 
     private static void servePeers(KvReplica replica) {

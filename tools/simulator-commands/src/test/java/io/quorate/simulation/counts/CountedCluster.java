@@ -94,12 +94,10 @@ final class CountedCluster implements AutoCloseable {
         }
         List<CallbackPool> pools =
                 NODES.stream()
-                        .map(
-                                member ->
-                                        new CallbackPool(
-                                                threads.newPasses(),
-                                                (delay, task) ->
-                                                        threads.schedule(delay.toNanos(), task)))
+                        .map(member ->
+                                new CallbackPool(
+                                        threads.newPasses(),
+                                        (delay, task) -> threads.schedule(delay.toNanos(), task)))
                         .toList();
         for (int group = 0; group < groupCount; group++) {
             List<Caller> replicas = new ArrayList<>();
@@ -166,12 +164,11 @@ final class CountedCluster implements AutoCloseable {
     /** For each group, its leader or one of its followers. */
     List<Caller> callers(boolean leading) {
         return groups.stream()
-                .map(
-                        group ->
-                                group.stream()
-                                        .filter(caller -> caller.leads() == leading)
-                                        .findFirst()
-                                        .orElseThrow())
+                .map(group ->
+                        group.stream()
+                                .filter(caller -> caller.leads() == leading)
+                                .findFirst()
+                                .orElseThrow())
                 .toList();
     }
 

@@ -82,24 +82,23 @@ final class CountedNetwork {
         public List<PeerLink> links() {
             return endpoints.entrySet().stream()
                     .filter(entry -> !entry.getValue().equals(this))
-                    .map(
-                            entry ->
-                                    new PeerLink(
-                                            entry.getKey(),
-                                            "",
-                                            true,
-                                            0,
-                                            0,
-                                            0,
-                                            0,
-                                            0,
-                                            0,
-                                            0,
-                                            0,
-                                            0,
-                                            1,
-                                            0,
-                                            Optional.empty()))
+                    .map(entry ->
+                            new PeerLink(
+                                    entry.getKey(),
+                                    "",
+                                    true,
+                                    0,
+                                    0,
+                                    0,
+                                    0,
+                                    0,
+                                    0,
+                                    0,
+                                    0,
+                                    0,
+                                    1,
+                                    0,
+                                    Optional.empty()))
                     .toList();
         }
 

@@ -227,14 +227,13 @@ final class EtcdModel {
                             .build();
             return (found.isEmpty() ? Stream.of(KeyValue.getDefaultInstance()) : found.stream())
                     .map(kv -> compare(condition.target(), kv, operand))
-                    .allMatch(
-                            order ->
-                                    switch (condition.relation()) {
-                                        case EQUAL -> order == 0;
-                                        case GREATER -> order > 0;
-                                        case LESS -> order < 0;
-                                        case NOT_EQUAL -> order != 0;
-                                    });
+                    .allMatch(order ->
+                            switch (condition.relation()) {
+                                case EQUAL -> order == 0;
+                                case GREATER -> order > 0;
+                                case LESS -> order < 0;
+                                case NOT_EQUAL -> order != 0;
+                            });
         }
 
         RangeResponse range(Selection selection, long revision) {
@@ -251,11 +250,10 @@ final class EtcdModel {
                             .filter(kv -> isWithin(selection.mod(), kv.getModRevision()))
                             .filter(kv -> isWithin(selection.create(), kv.getCreateRevision()))
                             .sorted(selection.isDescending() ? order.reversed() : order)
-                            .map(
-                                    kv ->
-                                            selection.detail() == Selection.Detail.KEYS
-                                                    ? kv.toBuilder().clearValue().build()
-                                                    : kv)
+                            .map(kv ->
+                                    selection.detail() == Selection.Detail.KEYS
+                                            ? kv.toBuilder().clearValue().build()
+                                            : kv)
                             .toList();
             int size =
                     selection.limit() == 0

@@ -107,12 +107,11 @@ final class EtcdNode implements SimServer.Instance {
     private void call(Request request, boolean isSerializable) {
         calls++;
         world.call(this, request, isSerializable)
-                .whenComplete(
-                        (nothing, failure) -> {
-                            calls--;
-                            if (!request.isReadOnly() && !host.isDead() && random.chance(0.3)) {
-                                world.nodes().forEach(EtcdNode::readSoon);
-                            }
-                        });
+                .whenComplete((nothing, failure) -> {
+                    calls--;
+                    if (!request.isReadOnly() && !host.isDead() && random.chance(0.3)) {
+                        world.nodes().forEach(EtcdNode::readSoon);
+                    }
+                });
     }
 }

@@ -191,10 +191,9 @@ final class EtcdWorld implements SimServer {
     private Optional<String> followExpiry(long now) {
         List<Long> ended =
                 model.leases().keySet().stream()
-                        .filter(
-                                id ->
-                                        query(new Request.Inspect(id, Optional.empty()))
-                                                == Result.Refusal.LEASE_NOT_FOUND)
+                        .filter(id ->
+                                query(new Request.Inspect(id, Optional.empty()))
+                                        == Result.Refusal.LEASE_NOT_FOUND)
                         .collect(Collectors.toCollection(ArrayList::new));
         while (!ended.isEmpty()) {
             long owner =
@@ -262,50 +261,45 @@ final class EtcdWorld implements SimServer {
         long acknowledgedBefore = acknowledged;
         long revisionMin = isSerializable ? returnedBy(node) : acknowledged;
         return Protos.call(node.store(), request, isSerializable)
-                .handle(
-                        (response, failure) ->
-                                failure == null ? response : EtcdException.of(failure))
-                .thenAccept(
-                        answer -> {
-                            if (answer instanceof EtcdException error && leavesOutcomeOpen(error)) {
-                                note("an unavailable store");
-                                return;
-                            }
-                            Object outcome =
-                                    answer instanceof EtcdException error
-                                            ? error.getMessage()
-                                            : answer;
-                            if (!(request.isReadOnly()
-                                    ? isRead(
-                                            (Request.Operation) request,
-                                            outcome,
-                                            revisionMin,
-                                            acknowledgedBefore)
-                                    : wasExecuted(request, outcome, executedBefore))) {
-                                node.host()
-                                        .fail(
-                                                "the model does not explain the response to "
-                                                        + request
-                                                        + ": "
-                                                        + outcome);
-                            }
-                            if (outcome instanceof ResponseOp response) {
-                                long revision = Protos.headerOf(response.toBuilder()).getRevision();
-                                acknowledged = Math.max(acknowledged, revision);
-                                returned.merge(node.host().id(), revision, Math::max);
-                            }
-                        })
-                .whenComplete(
-                        (nothing, failure) -> {
-                            if (failure != null) {
-                                node.host()
-                                        .fail(
-                                                "the response to "
-                                                        + request
-                                                        + " cannot be checked: "
-                                                        + failure);
-                            }
-                        });
+                .handle((response, failure) ->
+                        failure == null ? response : EtcdException.of(failure))
+                .thenAccept(answer -> {
+                    if (answer instanceof EtcdException error && leavesOutcomeOpen(error)) {
+                        note("an unavailable store");
+                        return;
+                    }
+                    Object outcome =
+                            answer instanceof EtcdException error ? error.getMessage() : answer;
+                    if (!(request.isReadOnly()
+                            ? isRead(
+                                    (Request.Operation) request,
+                                    outcome,
+                                    revisionMin,
+                                    acknowledgedBefore)
+                            : wasExecuted(request, outcome, executedBefore))) {
+                        node.host()
+                                .fail(
+                                        "the model does not explain the response to "
+                                                + request
+                                                + ": "
+                                                + outcome);
+                    }
+                    if (outcome instanceof ResponseOp response) {
+                        long revision = Protos.headerOf(response.toBuilder()).getRevision();
+                        acknowledged = Math.max(acknowledged, revision);
+                        returned.merge(node.host().id(), revision, Math::max);
+                    }
+                })
+                .whenComplete((nothing, failure) -> {
+                    if (failure != null) {
+                        node.host()
+                                .fail(
+                                        "the response to "
+                                                + request
+                                                + " cannot be checked: "
+                                                + failure);
+                    }
+                });
     }
 
     /** The highest revision that any node has returned. */

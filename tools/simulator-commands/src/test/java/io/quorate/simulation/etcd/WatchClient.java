@@ -126,23 +126,17 @@ final class WatchClient {
         return world.model.events(watch.next, lastRevision).stream()
                 .filter(event -> EtcdModel.isIn(watch.span, event.getKv().getKey()))
                 // The number of a filter is that of the type which it removes.
-                .filter(
-                        event ->
-                                !watch.request.getFiltersValueList().contains(event.getTypeValue()))
-                .map(
-                        event ->
-                                watch.request.getPrevKv()
-                                        ? event
-                                        : event.toBuilder().clearPrevKv().build())
+                .filter(event ->
+                        !watch.request.getFiltersValueList().contains(event.getTypeValue()))
+                .map(event ->
+                        watch.request.getPrevKv() ? event : event.toBuilder().clearPrevKv().build())
                 .toList();
     }
 
     Optional<String> pendingGoal() {
         return watches.values().stream()
-                .filter(
-                        watch ->
-                                !watch.isCreated
-                                        || !expected(watch, world.model.revision()).isEmpty())
+                .filter(watch ->
+                        !watch.isCreated || !expected(watch, world.model.revision()).isEmpty())
                 .map(watch -> "a watch has not got its events from revision " + watch.next + " on")
                 .findFirst();
     }

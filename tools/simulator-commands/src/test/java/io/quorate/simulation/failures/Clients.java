@@ -157,23 +157,17 @@ final class Clients {
             CompletionStage<T> request,
             Consumer<T> onValue,
             Consumer<ConsensusError> onError) {
-        request.whenComplete(
-                (value, failure) ->
-                        process.run(
-                                () -> {
-                                    if (failure == null) {
-                                        onValue.accept(value);
-                                    } else if (FutureFailure.of(failure)
-                                            instanceof ConsensusException known) {
-                                        onError.accept(known.error());
-                                    } else if (process.replica().failure().isEmpty()) {
-                                        world.fleet.fail(
-                                                "a request at node "
-                                                        + process.id()
-                                                        + " ends with "
-                                                        + failure);
-                                    }
-                                }));
+        request.whenComplete((value, failure) ->
+                process.run(() -> {
+                    if (failure == null) {
+                        onValue.accept(value);
+                    } else if (FutureFailure.of(failure) instanceof ConsensusException known) {
+                        onError.accept(known.error());
+                    } else if (process.replica().failure().isEmpty()) {
+                        world.fleet.fail(
+                                "a request at node " + process.id() + " ends with " + failure);
+                    }
+                }));
     }
 
     private void onResult(NodeProcess process, Step step, Bytes result) {

@@ -33,17 +33,14 @@ final class FeedReader implements Flow.Subscriber<FeedEvent<Bytes, Bytes>> {
         isFollowing = true;
         process.replica()
                 .readAt(Position.START, process.application::query)
-                .whenComplete(
-                        (state, failure) -> {
-                            if (failure == null) {
-                                reached = state.value();
-                                process.replica()
-                                        .feed(FeedPlace.after(state.position()))
-                                        .subscribe(this);
-                            } else {
-                                onError(failure);
-                            }
-                        });
+                .whenComplete((state, failure) -> {
+                    if (failure == null) {
+                        reached = state.value();
+                        process.replica().feed(FeedPlace.after(state.position())).subscribe(this);
+                    } else {
+                        onError(failure);
+                    }
+                });
     }
 
     @Override

@@ -179,10 +179,8 @@ final class History {
     boolean isLeftOut(NodeId node) {
         return removed.contains(node)
                 || steps.stream()
-                        .anyMatch(
-                                step ->
-                                        step.overruled.contains(node)
-                                                && step.succeededAt.contains(node));
+                        .anyMatch(step ->
+                                step.overruled.contains(node) && step.succeededAt.contains(node));
     }
 
     // ---- what callers see ----

@@ -76,17 +76,14 @@ final class NodeProcess extends ComputerProcess {
     }
 
     void start() {
-        boot(
-                () -> {
-                    try {
-                        group = assemble();
-                        replica =
-                                HostedReplicas.of(
-                                        new Hosted(group), application.machine(), inTasks());
-                    } catch (ConsensusException e) {
-                        world.operator.onStopped(this, e.error());
-                    }
-                });
+        boot(() -> {
+            try {
+                group = assemble();
+                replica = HostedReplicas.of(new Hosted(group), application.machine(), inTasks());
+            } catch (ConsensusException e) {
+                world.operator.onStopped(this, e.error());
+            }
+        });
     }
 
     private Group assemble() {

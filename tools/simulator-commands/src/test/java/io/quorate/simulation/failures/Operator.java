@@ -114,19 +114,17 @@ final class Operator {
     private void call(NodeProcess process, Task task) {
         callNanos = fleet.now() + 2 * SECOND;
         process.node().log("is asked for: " + task.name);
-        process.run(
-                () ->
-                        task.call
-                                .apply(process.group().admin())
-                                .whenComplete(
-                                        (result, failure) -> {
-                                            fleet.log(task.name + " ends with " + failure);
-                                            if (failure == null && tasks.remove(task)) {
-                                                callNanos = 0;
-                                                world.note(task.name);
-                                                task.whenDone.run();
-                                            }
-                                        }));
+        process.run(() ->
+                task.call
+                        .apply(process.group().admin())
+                        .whenComplete((result, failure) -> {
+                            fleet.log(task.name + " ends with " + failure);
+                            if (failure == null && tasks.remove(task)) {
+                                callNanos = 0;
+                                world.note(task.name);
+                                task.whenDone.run();
+                            }
+                        }));
     }
 
     private void planChange() {
@@ -148,13 +146,8 @@ final class Operator {
     private void changeEngine() {
         String engine = world.engines.get(++engineChanges % 2).provider().name();
         world.anyRunning(random)
-                .ifPresent(
-                        process ->
-                                process.run(
-                                        () ->
-                                                process.group()
-                                                        .admin()
-                                                        .changeEngine(engine, Map.of())));
+                .ifPresent(process ->
+                        process.run(() -> process.group().admin().changeEngine(engine, Map.of())));
     }
 
     /** The call adds a learner, which is all that a later removal may have to undo. */
@@ -398,12 +391,11 @@ final class Operator {
             step.overruled.add(down.id());
         }
         process.node().log("is asked to reject " + step + " at " + position);
-        process.run(
-                () ->
-                        process.group()
-                                .admin()
-                                .rejectCommand(position)
-                                .thenRun(() -> onOverruled(step, isMemberDown)));
+        process.run(() ->
+                process.group()
+                        .admin()
+                        .rejectCommand(position)
+                        .thenRun(() -> onOverruled(step, isMemberDown)));
     }
 
     private boolean waitsToo(NodeProcess process) {

@@ -92,10 +92,8 @@ final class GroupWorld implements SimServer {
 
     @Override
     public Instance boot(SimHost host) {
-        GROUPS.forEach(
-                number ->
-                        plans.computeIfAbsent(
-                                number, absent -> newLife(number, drawMembers(host), host)));
+        GROUPS.forEach(number ->
+                plans.computeIfAbsent(number, absent -> newLife(number, drawMembers(host), host)));
         isAsking = false;
         NodeApplication application =
                 new NodeApplication(

@@ -190,11 +190,10 @@ final class LinkedCluster {
         return node.group(group)
                 .sessions()
                 .submit(null, command)
-                .thenAccept(
-                        result -> {
-                            writes++;
-                            ledger(group).onResult(command, node.state(group).decodeResult(result));
-                        })
+                .thenAccept(result -> {
+                    writes++;
+                    ledger(group).onResult(command, node.state(group).decodeResult(result));
+                })
                 .toCompletableFuture();
     }
 
@@ -231,13 +230,12 @@ final class LinkedCluster {
      * Repeats an action for each group, after pauses within these bounds, until the script ends.
      */
     void repeat(long millisMin, long millisMax, IntConsumer action) {
-        groups().forEach(
-                        group ->
-                                repeat(
-                                        millisMin,
-                                        millisMax,
-                                        () -> action.accept(group),
-                                        random.between(0, millisMin)));
+        groups().forEach(group ->
+                repeat(
+                        millisMin,
+                        millisMax,
+                        () -> action.accept(group),
+                        random.between(0, millisMin)));
     }
 
     private void repeat(long millisMin, long millisMax, Runnable action, long firstMillis) {
@@ -296,13 +294,11 @@ final class LinkedCluster {
     LongSummaryStatistics awaitAll(String what, IntFunction<CompletionStage<?>> request) {
         List<? extends CompletableFuture<?>> results =
                 groups().stream().map(group -> request.apply(group).toCompletableFuture()).toList();
-        results.forEach(
-                result ->
-                        result.exceptionally(
-                                failure -> {
-                                    fail(what + " fails: " + failure);
-                                    return null;
-                                }));
+        results.forEach(result ->
+                result.exceptionally(failure -> {
+                    fail(what + " fails: " + failure);
+                    return null;
+                }));
         return await(what, group -> results.get(group).isDone());
     }
 

@@ -114,19 +114,18 @@ final class LinkedNode extends Computer {
                             parts,
                             cluster.setup().oldNodes().contains(id().value()),
                             peer -> false);
-            boot(
-                    () -> {
-                        transport().start();
-                        node =
-                                new NodeBoot(
-                                                parts,
-                                                cluster.members(),
-                                                transport,
-                                                Set.of(),
-                                                NodeBoot.Scale.usual(false))
-                                        .start();
-                        cluster.groups().forEach(LinkedNode.this::open);
-                    });
+            boot(() -> {
+                transport().start();
+                node =
+                        new NodeBoot(
+                                        parts,
+                                        cluster.members(),
+                                        transport,
+                                        Set.of(),
+                                        NodeBoot.Scale.usual(false))
+                                .start();
+                cluster.groups().forEach(LinkedNode.this::open);
+            });
         }
 
         private Executor slowDiskLane() {

@@ -107,17 +107,16 @@ final class NodeApplication implements SimServer.Instance {
                                 + ", although it has removed all but "
                                 + stored.keySet());
             }
-            GroupWorld.GROUPS.forEach(
-                    number ->
-                            keepers.put(
-                                    number,
-                                    new ReplicaKeeper(
-                                            world,
-                                            host,
-                                            started,
-                                            transport,
-                                            stored,
-                                            random.split(number))));
+            GroupWorld.GROUPS.forEach(number ->
+                    keepers.put(
+                            number,
+                            new ReplicaKeeper(
+                                    world,
+                                    host,
+                                    started,
+                                    transport,
+                                    stored,
+                                    random.split(number))));
         } catch (ConsensusException e) {
             if (!(e.error() instanceof ConsensusError.Corrupt damage) || !host.isDamaged()) {
                 throw e;
@@ -188,22 +187,18 @@ final class NodeApplication implements SimServer.Instance {
         }
         NodeStatus status = node.status();
         return world.plans().stream()
-                .flatMap(
-                        plan ->
-                                keepers
-                                        .get(plan.number)
-                                        .pendingGoal(plan)
-                                        .map(goal -> "group " + plan.number + " " + goal)
-                                        .stream())
+                .flatMap(plan ->
+                        keepers
+                                .get(plan.number)
+                                .pendingGoal(plan)
+                                .map(goal -> "group " + plan.number + " " + goal)
+                                .stream())
                 .findFirst()
-                .or(
-                        () ->
-                                Optional.of("its memory is free, and its log is small: " + status)
-                                        .filter(
-                                                goal ->
-                                                        status.requestBytes() != 0
-                                                                || status.logBytes()
-                                                                        > LOG_BYTES_MAX))
+                .or(() ->
+                        Optional.of("its memory is free, and its log is small: " + status)
+                                .filter(goal ->
+                                        status.requestBytes() != 0
+                                                || status.logBytes() > LOG_BYTES_MAX))
                 .map(goal -> "on node " + host.id() + ", " + goal);
     }
 }

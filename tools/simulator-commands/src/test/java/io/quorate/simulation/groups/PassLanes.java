@@ -115,11 +115,10 @@ final class PassLanes implements LaneSource {
             @Override
             public void loop(Runnable task) {
                 Runnable then = sequel;
-                own.loop(
-                        () -> {
-                            task.run();
-                            then.run();
-                        });
+                own.loop(() -> {
+                    task.run();
+                    then.run();
+                });
             }
         };
     }
@@ -191,22 +190,20 @@ final class PassLanes implements LaneSource {
         public void loop(Runnable task) {
             if (alone > 0 || (inPasses == 0 && random.chance(ALONE_CHANCE))) {
                 alone++;
-                own.loop(
-                        () -> {
-                            alone--;
-                            run(task);
-                        });
+                own.loop(() -> {
+                    alone--;
+                    run(task);
+                });
                 return;
             }
             if (waiting.isEmpty()) {
                 thread.loop(PassLanes.this::runWaiting);
             }
             inPasses++;
-            waiting.add(
-                    () -> {
-                        inPasses--;
-                        run(task);
-                    });
+            waiting.add(() -> {
+                inPasses--;
+                run(task);
+            });
         }
 
         @Override

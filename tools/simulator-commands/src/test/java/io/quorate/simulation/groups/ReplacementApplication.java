@@ -238,11 +238,9 @@ final class ReplacementApplication implements SimServer.Instance {
         return ReplacementWorld.REPLACEABLE.stream()
                 .filter(group -> !isSettled(group))
                 .findFirst()
-                .map(
-                        group ->
-                                "group %d has its new members and all commands: %s"
-                                        .formatted(
-                                                group, open.get(group).group.engine().explain()));
+                .map(group ->
+                        "group %d has its new members and all commands: %s"
+                                .formatted(group, open.get(group).group.engine().explain()));
     }
 
     private boolean isSettled(int group) {

@@ -155,12 +155,10 @@ public final class ReplacementWorld implements SimServer {
                     .filter(rule -> first.learners().contains(lost().id()));
         }
         return Optional.of("the lost node has left before the new one could take its place")
-                .filter(
-                        rule ->
-                                !sharesAddress
-                                        && (members.voters().size() < first.voters().size()
-                                                || members.members().size()
-                                                        < first.members().size()));
+                .filter(rule ->
+                        !sharesAddress
+                                && (members.voters().size() < first.voters().size()
+                                        || members.members().size() < first.members().size()));
     }
 
     boolean isPromoted(int group) {

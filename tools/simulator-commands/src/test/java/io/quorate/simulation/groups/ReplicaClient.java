@@ -69,15 +69,14 @@ final class ReplicaClient {
         group.engine()
                 .status()
                 .failure()
-                .ifPresent(
-                        error -> {
-                            // This state machine fails only if the log cannot store a marker of the
-                            // sessions.
-                            throw (error instanceof ConsensusError.ApplyFailed
-                                            ? new ConsensusError.StorageFailed(error.message())
-                                            : error)
-                                    .asException();
-                        });
+                .ifPresent(error -> {
+                    // This state machine fails only if the log cannot store a marker of the
+                    // sessions.
+                    throw (error instanceof ConsensusError.ApplyFailed
+                                    ? new ConsensusError.StorageFailed(error.message())
+                                    : error)
+                            .asException();
+                });
         if (!state.isCertain()) {
             return;
         }
@@ -134,27 +133,24 @@ final class ReplicaClient {
         Bytes command = plan.ledger.newCommand(plan.number == BUSY_GROUP ? random.below(1_900) : 0);
         pending++;
         (random.chance(0.3) ? submitWithPosition(command) : group.sessions().submit(null, command))
-                .whenComplete(
-                        (result, failure) -> {
-                            pending--;
-                            if (failure == null && !host.isDead()) {
-                                world.count("writes");
-                                plan.ledger.onResult(command, state.decodeResult(result));
-                                hasLastWrite = world.isAsking();
-                            }
-                        });
+                .whenComplete((result, failure) -> {
+                    pending--;
+                    if (failure == null && !host.isDead()) {
+                        world.count("writes");
+                        plan.ledger.onResult(command, state.decodeResult(result));
+                        hasLastWrite = world.isAsking();
+                    }
+                });
     }
 
     private CompletionStage<Bytes> submitWithPosition(Bytes command) {
         return group.sessions()
                 .submitWithPosition(null, command)
-                .thenApply(
-                        result -> {
-                            plan.positions.onWritten(
-                                    state.decodeResult(result.value()).intValue(),
-                                    result.position());
-                            return result.value();
-                        });
+                .thenApply(result -> {
+                    plan.positions.onWritten(
+                            state.decodeResult(result.value()).intValue(), result.position());
+                    return result.value();
+                });
     }
 
     /** Reads at the latest position of a life, which only a replica of that life may accept. */
@@ -168,26 +164,25 @@ final class ReplicaClient {
         pending++;
         positions
                 .await(latest.position())
-                .thenAccept(
-                        result -> {
-                            pending--;
-                            boolean isReady = result instanceof ReadResult.Ready;
-                            boolean isForeign =
-                                    result instanceof ReadResult.Refused refused
-                                            && refused.error() instanceof ConsensusError.Mismatch;
-                            if (isOwn ? isForeign : isReady) {
-                                host.fail(
-                                        "node "
-                                                + host.id()
-                                                + " mistakes the life of a position, in group "
-                                                + plan.number);
-                            } else if (isReady) {
-                                world.count("reads at positions");
-                                plan.ledger.onRead(host.id(), latest.value(), state.count());
-                            } else if (isForeign) {
-                                world.count("foreign positions");
-                            }
-                        });
+                .thenAccept(result -> {
+                    pending--;
+                    boolean isReady = result instanceof ReadResult.Ready;
+                    boolean isForeign =
+                            result instanceof ReadResult.Refused refused
+                                    && refused.error() instanceof ConsensusError.Mismatch;
+                    if (isOwn ? isForeign : isReady) {
+                        host.fail(
+                                "node "
+                                        + host.id()
+                                        + " mistakes the life of a position, in group "
+                                        + plan.number);
+                    } else if (isReady) {
+                        world.count("reads at positions");
+                        plan.ledger.onRead(host.id(), latest.value(), state.count());
+                    } else if (isForeign) {
+                        world.count("foreign positions");
+                    }
+                });
     }
 
     private void read(ReadMode mode) {
@@ -195,37 +190,35 @@ final class ReplicaClient {
         pending++;
         group.sessions()
                 .read(mode)
-                .thenAccept(
-                        result -> {
-                            pending--;
-                            if (result instanceof ReadResult.Ready ready
-                                    && ready.stillValid().getAsBoolean()) {
-                                plan.ledger.onRead(host.id(), floor, state.count());
-                            }
-                        });
+                .thenAccept(result -> {
+                    pending--;
+                    if (result instanceof ReadResult.Ready ready
+                            && ready.stillValid().getAsBoolean()) {
+                        plan.ledger.onRead(host.id(), floor, state.count());
+                    }
+                });
     }
 
     private void readStale() {
         long begun = host.worldMillis();
         group.sessions()
                 .read(new ReadMode.Stale(Duration.ofMillis(STALE_MILLIS)))
-                .thenAccept(
-                        result -> {
-                            long silence = begun - transport.receivedMillis(plan.number);
-                            // A core does not count the time of a pause.
-                            if (result instanceof ReadResult.Ready
-                                    && silence > STALE_MILLIS_MAX
-                                    && !host.has(Fault.PAUSE)) {
-                                host.fail(
-                                        "node "
-                                                + host.id()
-                                                + " serves a stale read of group "
-                                                + plan.number
-                                                + " after "
-                                                + silence
-                                                + " ms without a message");
-                            }
-                        });
+                .thenAccept(result -> {
+                    long silence = begun - transport.receivedMillis(plan.number);
+                    // A core does not count the time of a pause.
+                    if (result instanceof ReadResult.Ready
+                            && silence > STALE_MILLIS_MAX
+                            && !host.has(Fault.PAUSE)) {
+                        host.fail(
+                                "node "
+                                        + host.id()
+                                        + " serves a stale read of group "
+                                        + plan.number
+                                        + " after "
+                                        + silence
+                                        + " ms without a message");
+                    }
+                });
     }
 
     Optional<String> pendingGoal() {

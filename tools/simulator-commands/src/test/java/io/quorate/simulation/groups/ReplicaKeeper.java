@@ -235,11 +235,10 @@ final class ReplicaKeeper {
         }
         List<Member> members =
                 host.nodes().stream()
-                        .filter(
-                                member ->
-                                        plan.isTarget(member.id())
-                                                || (plan.isVoter(member.id())
-                                                        && !member.id().equals(move.from())))
+                        .filter(member ->
+                                plan.isTarget(member.id())
+                                        || (plan.isVoter(member.id())
+                                                && !member.id().equals(move.from())))
                         .toList();
         awaited =
                 node.requestChange(
@@ -247,14 +246,13 @@ final class ReplicaKeeper {
                         new MembershipChange(
                                 group.engine().status().membership().version(), members));
         CompletableFuture<Void> unused =
-                awaited.thenRun(
-                        () -> {
-                            host.log("has moved group " + plan.number);
-                            world.count("moves");
-                            plan.members = members;
-                            plan.move = null;
-                            hasJoined = false;
-                        });
+                awaited.thenRun(() -> {
+                    host.log("has moved group " + plan.number);
+                    world.count("moves");
+                    plan.members = members;
+                    plan.move = null;
+                    hasJoined = false;
+                });
     }
 
     boolean leads() {

@@ -174,9 +174,8 @@ public enum SkippingRule {
                         .group(0)
                         .engine()
                         .changeMembership(new MembershipChange(now.version(), left))
-                        .handle(
-                                (after, failure) ->
-                                        String.valueOf(failure == null ? after.voters() : failure))
+                        .handle((after, failure) ->
+                                String.valueOf(failure == null ? after.voters() : failure))
                         .toCompletableFuture();
         cluster.run(3 * ELECTION_MILLIS);
         return outcome.getNow("no answer");
@@ -306,11 +305,8 @@ public enum SkippingRule {
                                             Group.of(cluster.node(1).group(group))
                                                     .switchable()
                                                     .changeEngine(EngineChange.to(next))
-                                                    .thenCompose(
-                                                            done ->
-                                                                    cluster.write(
-                                                                            cluster.node(2),
-                                                                            group)));
+                                                    .thenCompose(done ->
+                                                            cluster.write(cluster.node(2), group)));
                     cluster.moveLeadersTo(cluster.node(1));
                     cluster.await(
                             "all follow node 1",
@@ -473,14 +469,12 @@ public enum SkippingRule {
         node.group(group)
                 .sessions()
                 .read(mode)
-                .thenAccept(
-                        result -> {
-                            if (result instanceof ReadResult.Ready ready
-                                    && ready.stillValid().getAsBoolean()) {
-                                cluster.ledger(group)
-                                        .onRead(node.id(), floor, node.state(group).count());
-                            }
-                        });
+                .thenAccept(result -> {
+                    if (result instanceof ReadResult.Ready ready
+                            && ready.stillValid().getAsBoolean()) {
+                        cluster.ledger(group).onRead(node.id(), floor, node.state(group).count());
+                    }
+                });
     }
 
     // ---- messages ----

@@ -54,10 +54,9 @@ final class CatalogCommands {
                 catalog,
                 IntStream.iterate(1, number -> number + 1)
                         .mapToObj(number -> "namespace-" + number)
-                        .filter(
-                                name ->
-                                        catalog.getNamespacesList().stream()
-                                                .noneMatch(each -> each.getName().equals(name)))
+                        .filter(name ->
+                                catalog.getNamespacesList().stream()
+                                        .noneMatch(each -> each.getName().equals(name)))
                         .findFirst()
                         .orElseThrow(),
                 anySize());

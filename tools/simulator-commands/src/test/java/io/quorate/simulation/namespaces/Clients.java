@@ -58,16 +58,13 @@ final class Clients {
         replica.group()
                 .database()
                 .execute(new KvCommand.Write(put), Optional.empty())
-                .thenAccept(
-                        version -> {
-                            if (!host.isDead()) {
-                                see(host, "acknowledges", version, floor + 1);
-                                acknowledged
-                                        .computeIfAbsent(group, absent -> new ArrayList<>())
-                                        .add(key);
-                                world.onWritten(group, begun);
-                            }
-                        });
+                .thenAccept(version -> {
+                    if (!host.isDead()) {
+                        see(host, "acknowledges", version, floor + 1);
+                        acknowledged.computeIfAbsent(group, absent -> new ArrayList<>()).add(key);
+                        world.onWritten(group, begun);
+                    }
+                });
     }
 
     private void read(KvReplica replica, SimHost host, ReadMode mode) {

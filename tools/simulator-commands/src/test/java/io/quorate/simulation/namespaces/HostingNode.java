@@ -76,10 +76,9 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
                 real -> new ObservedReplicas(world, host, real, this::watch),
                 world::reports,
                 !folder.isGivenUp() && !world.mishap.keepsDown(host.id()));
-        host.dropMessagesIf(
-                envelope ->
-                        (envelope.group() == 0 && world.isCatalogCutOff())
-                                || world.mishap.cutsOff(envelope));
+        host.dropMessagesIf(envelope ->
+                (envelope.group() == 0 && world.isCatalogCutOff())
+                        || world.mishap.cutsOff(envelope));
         server.scheduler().every(TICK_MILLIS, this::tick);
         hasStarted = true;
     }
@@ -140,10 +139,8 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
         Map<Integer, KvReplica> open = new TreeMap<>();
         if (isUp()) {
             world.groups()
-                    .forEach(
-                            group ->
-                                    server.replica(group)
-                                            .ifPresent(replica -> open.put(group, replica)));
+                    .forEach(group ->
+                            server.replica(group).ifPresent(replica -> open.put(group, replica)));
         }
         return open;
     }
@@ -154,11 +151,10 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
         return node != null
                 && isUp()
                 && world.nodes().stream()
-                        .allMatch(
-                                peer ->
-                                        world.folder(peer).isGivenUp()
-                                                || !world.catalog().containsLogs(peer.value())
-                                                || node.isUp(peer));
+                        .allMatch(peer ->
+                                world.folder(peer).isGivenUp()
+                                        || !world.catalog().containsLogs(peer.value())
+                                        || node.isUp(peer));
     }
 
     private void tick() {
@@ -193,10 +189,8 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
         } else if (replacing.isDone()) {
             replacing =
                     catalog()
-                            .change(
-                                    next ->
-                                            new NamespaceEdits(world.reports())
-                                                    .replaceLog(next, self))
+                            .change(next ->
+                                    new NamespaceEdits(world.reports()).replaceLog(next, self))
                             .toCompletableFuture();
         }
     }
@@ -205,10 +199,8 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
         EngineStatus status = replica.engine().status();
         Optional<Clients> clients =
                 entry(group)
-                        .filter(
-                                entry ->
-                                        PortSharer.isInService(
-                                                entry, host.id(), status.membership()))
+                        .filter(entry ->
+                                PortSharer.isInService(entry, host.id(), status.membership()))
                         .map(entry -> world.clients(entry.getName()));
         if (world.awaitsWrite(group)) {
             clients.ifPresent(present -> present.write(replica, host, 0));

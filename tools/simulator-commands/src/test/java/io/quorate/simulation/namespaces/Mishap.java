@@ -62,12 +62,11 @@ final class Mishap {
                 create();
             }
             case FORCED_OUT -> {
-                restart(
-                        at -> {
-                            isDown = true;
-                            isCutOff = true;
-                            at.restart();
-                        });
+                restart(at -> {
+                    isDown = true;
+                    isCutOff = true;
+                    at.restart();
+                });
                 delete(true);
                 create();
                 returnAlone(HostingNode::restart);
@@ -104,13 +103,12 @@ final class Mishap {
     }
 
     private void returnAlone(Consumer<HostingNode> stop) {
-        restart(
-                at -> {
-                    isDown = false;
-                    isLagging = true;
-                    isCutOff = true;
-                    stop.accept(at);
-                });
+        restart(at -> {
+            isDown = false;
+            isLagging = true;
+            isCutOff = true;
+            stop.accept(at);
+        });
         steps.add(at -> at.host.worldMillis() - stepMillis > ALONE_MILLIS);
         once(at -> isCutOff = false);
         steps.add(at -> at.host.worldMillis() - stepMillis > ALONE_MILLIS);
@@ -119,32 +117,29 @@ final class Mishap {
 
     /** Stops the first replica's node, and waits until it is back. */
     private void restart(Consumer<HostingNode> stop) {
-        steps.add(
-                at -> {
-                    if (isVictim(at.host.id())) {
-                        stop.accept(at);
-                    }
-                    return isVictim(at.host.id());
-                });
+        steps.add(at -> {
+            if (isVictim(at.host.id())) {
+                stop.accept(at);
+            }
+            return isVictim(at.host.id());
+        });
         steps.add(at -> isVictim(at.host.id()));
     }
 
     private void change(Consumer<NamespaceCatalog.Builder> edit, BooleanSupplier isDone) {
-        steps.add(
-                at -> {
-                    if (changing.isDone() && !isDone.getAsBoolean() && !keepsDown(at.host.id())) {
-                        changing = at.catalog().change(edit).toCompletableFuture();
-                    }
-                    return changing.isDone() && isDone.getAsBoolean();
-                });
+        steps.add(at -> {
+            if (changing.isDone() && !isDone.getAsBoolean() && !keepsDown(at.host.id())) {
+                changing = at.catalog().change(edit).toCompletableFuture();
+            }
+            return changing.isDone() && isDone.getAsBoolean();
+        });
     }
 
     private void once(Consumer<HostingNode> act) {
-        steps.add(
-                at -> {
-                    act.accept(at);
-                    return true;
-                });
+        steps.add(at -> {
+            act.accept(at);
+            return true;
+        });
     }
 
     private Optional<Namespace> entry() {

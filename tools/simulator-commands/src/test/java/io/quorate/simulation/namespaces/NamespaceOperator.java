@@ -67,14 +67,10 @@ final class NamespaceOperator {
 
     private static Optional<Integer> foundedAt(HostingNode at) {
         return at.openReplicas().keySet().stream()
-                .filter(
-                        group ->
-                                at.entry(group)
-                                        .filter(
-                                                entry ->
-                                                        entry.getPhase()
-                                                                == Namespace.Phase.FOUNDING)
-                                        .isPresent())
+                .filter(group ->
+                        at.entry(group)
+                                .filter(entry -> entry.getPhase() == Namespace.Phase.FOUNDING)
+                                .isPresent())
                 .findFirst();
     }
 
@@ -87,10 +83,8 @@ final class NamespaceOperator {
         world.count("harmed founders");
         if (random.chance(0.5)
                 && world.groups().stream()
-                        .allMatch(
-                                other ->
-                                        other == group
-                                                || world.rules(other).survivesLossOf(node))) {
+                        .allMatch(other ->
+                                other == group || world.rules(other).survivesLossOf(node))) {
             stopFor(at, random.chance(0.5) ? Act.WIPE : Act.WIPE_LOG);
         } else {
             at.diverge(group);
@@ -123,10 +117,9 @@ final class NamespaceOperator {
             cutUntilMillis = now + random.exponential(CUT_MILLIS);
         } else if (drawn < 16) {
             anyOf(List.copyOf(at.openReplicas().keySet()))
-                    .filter(
-                            group ->
-                                    world.rules(group).survivesLossOf(at.host.id())
-                                            && !world.folder(at.host.id()).isOutdated())
+                    .filter(group ->
+                            world.rules(group).survivesLossOf(at.host.id())
+                                    && !world.folder(at.host.id()).isOutdated())
                     .ifPresent(group -> at.diverge(group));
         } else {
             harmFolder(at);
@@ -158,15 +151,11 @@ final class NamespaceOperator {
         changing =
                 at.catalog()
                         .change(edit)
-                        .thenAccept(
-                                stored -> {
-                                    world.count(what);
-                                    at.host.log(
-                                            "has stored "
-                                                    + what
-                                                    + ", in revision "
-                                                    + stored.getRevision());
-                                })
+                        .thenAccept(stored -> {
+                            world.count(what);
+                            at.host.log(
+                                    "has stored " + what + ", in revision " + stored.getRevision());
+                        })
                         .toCompletableFuture();
     }
 
@@ -226,20 +215,17 @@ final class NamespaceOperator {
                         world.catalog().getNamespacesList().stream()
                                 .filter(entry -> last == null || last.group() == entry.getGroup())
                                 .toList())
-                .ifPresent(
-                        entry -> {
-                            List<Integer> nodes = entry.getNodesList();
-                            List<Integer> next =
-                                    last == null
-                                            ? commands.without(
-                                                    nodes,
-                                                    node ->
-                                                            node == nodes.get(0)
-                                                                    || commands.isDead(node))
-                                            : last.before();
-                            last = new Move(entry.getGroup(), nodes, next);
-                            world.restart(node -> nodes.contains(node.value()));
-                        });
+                .ifPresent(entry -> {
+                    List<Integer> nodes = entry.getNodesList();
+                    List<Integer> next =
+                            last == null
+                                    ? commands.without(
+                                            nodes,
+                                            node -> node == nodes.get(0) || commands.isDead(node))
+                                    : last.before();
+                    last = new Move(entry.getGroup(), nodes, next);
+                    world.restart(node -> nodes.contains(node.value()));
+                });
     }
 
     /** Takes dead nodes out of the plans, and deletes the namespaces that it has ruined. */

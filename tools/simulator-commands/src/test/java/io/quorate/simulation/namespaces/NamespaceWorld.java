@@ -176,9 +176,8 @@ final class NamespaceWorld implements SimServer {
                         newer.getNamespacesList().stream().map(Namespace::getGroup),
                         newer.getDeletedMap().keySet().stream())
                 .forEach(this::rules);
-        rules.forEach(
-                (group, ofGroup) ->
-                        ofGroup.onCatalog(entry(newer, group), newer.containsDeleted(group)));
+        rules.forEach((group, ofGroup) ->
+                ofGroup.onCatalog(entry(newer, group), newer.containsDeleted(group)));
     }
 
     static Optional<Namespace> entry(NamespaceCatalog catalog, int group) {
@@ -263,21 +262,18 @@ final class NamespaceWorld implements SimServer {
             goals.add("the operator has tidied up");
         }
         catalog.getNamespacesList().stream()
-                .filter(
-                        entry ->
-                                entry.getPhase() != Namespace.Phase.SETTLED
-                                        || !entry.getReady()
-                                        || entry.getEnding())
-                .forEach(
-                        entry ->
-                                goals.add(
-                                        "group "
-                                                + entry.getGroup()
-                                                + " is settled, not "
-                                                + entry.getPhase()));
-        nodes.forEach(
-                (id, node) ->
-                        node.unmetGoals().forEach(goal -> goals.add("node " + id + " " + goal)));
+                .filter(entry ->
+                        entry.getPhase() != Namespace.Phase.SETTLED
+                                || !entry.getReady()
+                                || entry.getEnding())
+                .forEach(entry ->
+                        goals.add(
+                                "group "
+                                        + entry.getGroup()
+                                        + " is settled, not "
+                                        + entry.getPhase()));
+        nodes.forEach((id, node) ->
+                node.unmetGoals().forEach(goal -> goals.add("node " + id + " " + goal)));
         return goals;
     }
 

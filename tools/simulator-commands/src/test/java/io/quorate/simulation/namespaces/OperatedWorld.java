@@ -165,11 +165,10 @@ public final class OperatedWorld implements SimServer, OperatedGroup {
                                             .orElseThrow()
                                             .operations())
                             .toCompletableFuture();
-            changing.exceptionally(
-                    failure -> {
-                        at.host.fail(plan.operation + " fails: " + failure);
-                        return null;
-                    });
+            changing.exceptionally(failure -> {
+                at.host.fail(plan.operation + " fails: " + failure);
+                return null;
+            });
             due = null;
         } else if (entry().filter(entry -> entry.getNodesList().equals(planned)).isEmpty()) {
             changing = at.server.catalog().change(this::edit).toCompletableFuture();
@@ -217,11 +216,10 @@ public final class OperatedWorld implements SimServer, OperatedGroup {
             return Optional.of("an answer to the operator");
         }
         boolean isSettled =
-                entry().filter(
-                                entry ->
-                                        entry.getNodesList().equals(planned)
-                                                && entry.getReady()
-                                                && entry.getPhase() == Namespace.Phase.SETTLED)
+                entry().filter(entry ->
+                                entry.getNodesList().equals(planned)
+                                        && entry.getReady()
+                                        && entry.getPhase() == Namespace.Phase.SETTLED)
                         .isPresent();
         return isSettled
                 ? Optional.empty()
@@ -231,16 +229,15 @@ public final class OperatedWorld implements SimServer, OperatedGroup {
     private String describe() {
         return nodes.values().stream()
                 .filter(OperatedNode::isUp)
-                .map(
-                        node ->
-                                node.host.id()
-                                        + " "
-                                        + replica(node.host.id())
-                                                .map(replica -> replica.engine().explain())
-                                                .orElse("has no replica")
-                                        + Optional.ofNullable(node.server.states().get(GROUP))
-                                                .map(state -> " " + state.getProblem())
-                                                .orElse(""))
+                .map(node ->
+                        node.host.id()
+                                + " "
+                                + replica(node.host.id())
+                                        .map(replica -> replica.engine().explain())
+                                        .orElse("has no replica")
+                                + Optional.ofNullable(node.server.states().get(GROUP))
+                                        .map(state -> " " + state.getProblem())
+                                        .orElse(""))
                 .collect(Collectors.joining("; "));
     }
 
@@ -290,13 +287,12 @@ public final class OperatedWorld implements SimServer, OperatedGroup {
                         .addEngines("paxos")
                         .build();
         return nodes.keySet().stream()
-                .map(
-                        id ->
-                                NamespaceNode.newBuilder()
-                                        .setNode(id.value())
-                                        .setUp(true)
-                                        .setRoom(room)
-                                        .build())
+                .map(id ->
+                        NamespaceNode.newBuilder()
+                                .setNode(id.value())
+                                .setUp(true)
+                                .setRoom(room)
+                                .build())
                 .toList();
     }
 

@@ -144,14 +144,13 @@ final class Caller {
     private <T> void await(
             CompletionStage<T> call, Consumer<T> onResult, Consumer<Throwable> onFailure) {
         pending++;
-        call.whenComplete(
-                (result, failure) -> {
-                    if (failure == null) {
-                        onResult.accept(result);
-                    } else {
-                        onFailure.accept(FutureFailure.of(failure));
-                    }
-                    pending--;
-                });
+        call.whenComplete((result, failure) -> {
+            if (failure == null) {
+                onResult.accept(result);
+            } else {
+                onFailure.accept(FutureFailure.of(failure));
+            }
+            pending--;
+        });
     }
 }

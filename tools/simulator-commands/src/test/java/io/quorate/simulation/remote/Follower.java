@@ -93,16 +93,15 @@ final class Follower implements Flow.Subscriber<FeedEvent<Long, Long>> {
 
     private void beginAtState() {
         group.queryWithPosition(Journal.EVENTS, null)
-                .whenComplete(
-                        (state, failure) -> {
-                            if (failure == null) {
-                                events = state.value();
-                                place = FeedPlace.after(state.position());
-                                subscribe();
-                            } else {
-                                host.after(PAUSE_NANOS, this::beginAtState);
-                            }
-                        });
+                .whenComplete((state, failure) -> {
+                    if (failure == null) {
+                        events = state.value();
+                        place = FeedPlace.after(state.position());
+                        subscribe();
+                    } else {
+                        host.after(PAUSE_NANOS, this::beginAtState);
+                    }
+                });
     }
 
     @Override

@@ -61,21 +61,19 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
                 port.host(),
                 () ->
                         serve(port.service(), request)
-                                .whenComplete(
-                                        (reply, failure) ->
-                                                links.send(
-                                                        port.host(),
-                                                        client,
-                                                        () -> {
-                                                            if (failure == null) {
-                                                                result.complete(cast(reply));
-                                                            } else {
-                                                                result.completeExceptionally(
-                                                                        overTheWire(
-                                                                                CallerFailure.of(
-                                                                                        failure)));
-                                                            }
-                                                        })));
+                                .whenComplete((reply, failure) ->
+                                        links.send(
+                                                port.host(),
+                                                client,
+                                                () -> {
+                                                    if (failure == null) {
+                                                        result.complete(cast(reply));
+                                                    } else {
+                                                        result.completeExceptionally(
+                                                                overTheWire(
+                                                                        CallerFailure.of(failure)));
+                                                    }
+                                                })));
         if (dice.chance(BREAK_SHARE) && !client.haveFaultsStopped()) {
             client.after(
                     dice.exponential(BREAK_NANOS),
@@ -110,21 +108,19 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
                             submit.getAcknowledged(),
                             submit.getOrdered());
             return service.submit(USER, command)
-                    .thenApply(
-                            done ->
-                                    SubmitReply.newBuilder()
-                                            .setPosition(done.position().toString())
-                                            .setResult(GroupMessages.toMessage(done.value()))
-                                            .build());
+                    .thenApply(done ->
+                            SubmitReply.newBuilder()
+                                    .setPosition(done.position().toString())
+                                    .setResult(GroupMessages.toMessage(done.value()))
+                                    .build());
         }
         if (request instanceof QueryRequest query) {
             return ask(service, query)
-                    .thenApply(
-                            done ->
-                                    QueryReply.newBuilder()
-                                            .setPosition(done.position().toString())
-                                            .setResult(GroupMessages.toMessage(done.value()))
-                                            .build());
+                    .thenApply(done ->
+                            QueryReply.newBuilder()
+                                    .setPosition(done.position().toString())
+                                    .setResult(GroupMessages.toMessage(done.value()))
+                                    .build());
         }
         if (request instanceof OpenSessionRequest open) {
             return service.openSession(USER, open.getTimeoutMillis())
@@ -155,11 +151,8 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
         MembersReply.Builder reply = MembersReply.newBuilder().setNode(members.self().value());
         members.leader().ifPresent(leader -> reply.setLeader(leader.value()));
         members.addresses()
-                .forEach(
-                        (node, address) ->
-                                reply.addMembersBuilder()
-                                        .setNode(node.value())
-                                        .setAddress(address));
+                .forEach((node, address) ->
+                        reply.addMembersBuilder().setNode(node.value()).setAddress(address));
         return reply.build();
     }
 

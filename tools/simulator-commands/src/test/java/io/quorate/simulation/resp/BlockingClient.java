@@ -55,11 +55,10 @@ final class BlockingClient extends RespClient {
     @Override
     Optional<String> pendingGoal() {
         return Optional.ofNullable(pop)
-                .filter(
-                        waiting ->
-                                timeoutMillis != ENDLESS_MILLIS
-                                        || waiting.keys().stream()
-                                                .anyMatch(world.model.keys(0)::containsKey))
+                .filter(waiting ->
+                        timeoutMillis != ENDLESS_MILLIS
+                                || waiting.keys().stream()
+                                        .anyMatch(world.model.keys(0)::containsKey))
                 .map(waiting -> waiting + " gets an element of its keys, or times out");
     }
 }

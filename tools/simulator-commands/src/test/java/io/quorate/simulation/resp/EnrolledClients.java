@@ -209,10 +209,9 @@ final class EnrolledClients {
     }
 
     void onDeleted(String key) {
-        tickets.forEach(
-                each ->
-                        each.isKeyDeleted |=
-                                each.parcel instanceof List<?> parts && parts.get(0).equals(key));
+        tickets.forEach(each ->
+                each.isKeyDeleted |=
+                        each.parcel instanceof List<?> parts && parts.get(0).equals(key));
     }
 
     /** Follows a wake-up, which takes a step for the oldest dropped enrolment that is due. */
@@ -249,12 +248,8 @@ final class EnrolledClients {
     Optional<String> pendingGoal() {
         return tickets.stream()
                 .filter(ticket -> ticket.parcel != null)
-                .map(
-                        ticket ->
-                                ticket.parcel
-                                        + " is collected for "
-                                        + ticket.words
-                                        + ", or taken back")
+                .map(ticket ->
+                        ticket.parcel + " is collected for " + ticket.words + ", or taken back")
                 .findFirst();
     }
 }

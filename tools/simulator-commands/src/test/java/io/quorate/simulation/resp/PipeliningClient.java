@@ -108,11 +108,10 @@ final class PipeliningClient extends RespClient {
     private void watch(String key) {
         awaitsWatch = true;
         unsent.add(List.of("watch", key));
-        awaited.add(
-                reply -> {
-                    awaitsWatch = false;
-                    watched = Optional.of(new SentUnit.Watched(key, world.model.changesOf(0, key)));
-                });
+        awaited.add(reply -> {
+            awaitsWatch = false;
+            watched = Optional.of(new SentUnit.Watched(key, world.model.changesOf(0, key)));
+        });
     }
 
     private void readRegister() {

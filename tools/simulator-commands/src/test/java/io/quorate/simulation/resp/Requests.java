@@ -81,10 +81,9 @@ final class Requests {
 
     private int elementCount() {
         return IntStream.range(0, Model.DATABASES)
-                .flatMap(
-                        i ->
-                                model.keys(i).values().stream()
-                                        .mapToInt(held -> held.value().elements().size()))
+                .flatMap(i ->
+                        model.keys(i).values().stream()
+                                .mapToInt(held -> held.value().elements().size()))
                 .sum();
     }
 

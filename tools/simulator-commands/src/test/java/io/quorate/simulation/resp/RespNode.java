@@ -82,12 +82,11 @@ final class RespNode implements SimServer.Instance {
     /** The number of open connections that have asked for a channel, or for a pattern. */
     long subscribers(boolean ofPattern) {
         return Arrays.stream(clients)
-                .filter(
-                        client ->
-                                client instanceof SubscribingClient each
-                                        && each.isOpen()
-                                        && !host.isDead()
-                                        && each.isSubscribed(ofPattern))
+                .filter(client ->
+                        client instanceof SubscribingClient each
+                                && each.isOpen()
+                                && !host.isDead()
+                                && each.isSubscribed(ofPattern))
                 .count();
     }
 

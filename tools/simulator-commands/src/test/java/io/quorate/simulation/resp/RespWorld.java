@@ -203,10 +203,8 @@ final class RespWorld implements SimServer {
 
     private boolean isRetry(Optional<SessionCall> session, KvOutcome outcome) {
         Optional<KvOutcome> first =
-                session.map(
-                        call ->
-                                outcomes.putIfAbsent(
-                                        List.of(call.session(), call.sequence()), outcome));
+                session.map(call ->
+                        outcomes.putIfAbsent(List.of(call.session(), call.sequence()), outcome));
         if (first.isPresent() && !first.get().equals(outcome)) {
             throw new Mismatch("a repeated call gets " + outcome + " after " + first.get());
         }
@@ -222,12 +220,10 @@ final class RespWorld implements SimServer {
                 .or(pops::pendingGoal)
                 .or(enrolled::pendingGoal)
                 .or(() -> miscount(false, enrolled.subscribers("c", "channel")))
-                .or(
-                        () ->
-                                miscount(
-                                        true,
-                                        enrolled.subscribers(
-                                                "p", SubscribingClient.KEY_EVENTS + "*")));
+                .or(() ->
+                        miscount(
+                                true,
+                                enrolled.subscribers("p", SubscribingClient.KEY_EVENTS + "*")));
     }
 
     private Optional<String> miscount(boolean ofPattern, long counted) {
@@ -285,11 +281,10 @@ final class RespWorld implements SimServer {
         for (int database = 0; database < Model.DATABASES; database++) {
             List<Command> reads = new ArrayList<>(List.of(Command.of("keys", "*")));
             model.keys(database)
-                    .forEach(
-                            (key, held) -> {
-                                reads.add(Command.of("pttl", key));
-                                reads.addAll(held.value().reads(key));
-                            });
+                    .forEach((key, held) -> {
+                        reads.add(Command.of("pttl", key));
+                        reads.addAll(held.value().reads(key));
+                    });
             for (Command read : reads) {
                 call(database, read);
             }

@@ -13,7 +13,8 @@ final class Scripts {
               local words = {}
               for j = 3, #ARGV do words[j - 2] = (ARGV[j]:gsub('#', i)) end
               redis.call(unpack(words))
-            end""";
+            end\
+            """;
 
     private static final String TAKE_JOB =
             """
@@ -22,7 +23,8 @@ final class Scripts {
               redis.call('hset', KEYS[2], job, 1)
               redis.call('publish', 'jobs', job)
             end
-            return job""";
+            return job\
+            """;
 
     private static final String EXPIRE_AND_PERSIST =
             "redis.call('pexpire', KEYS[1], ARGV[1]) return redis.call('persist', KEYS[1])";
@@ -33,7 +35,8 @@ final class Scripts {
     private static final String DUMP_AND_RESTORE =
             """
             local dump = redis.call('dump', KEYS[1])
-            return dump and redis.call('restore', KEYS[2], 0, dump, 'replace')""";
+            return dump and redis.call('restore', KEYS[2], 0, dump, 'replace')\
+            """;
 
     /** The scripts by their names in templates. */
     static final Map<String, String> TEXTS =

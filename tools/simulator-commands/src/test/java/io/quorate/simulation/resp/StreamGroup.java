@@ -137,11 +137,8 @@ final class StreamGroup {
         List<List<String>> owners =
                 consumers.stream()
                         .filter(consumer -> !ownedBy(consumer).isEmpty())
-                        .map(
-                                consumer ->
-                                        List.of(
-                                                consumer,
-                                                Integer.toString(ownedBy(consumer).size())))
+                        .map(consumer ->
+                                List.of(consumer, Integer.toString(ownedBy(consumer).size())))
                         .toList();
         return List.of(
                 pending.size(),
@@ -155,13 +152,12 @@ final class StreamGroup {
                 command.words().size() > 6 ? ownedBy(command.at(6)) : pending.keySet();
         return ids.stream()
                 .limit(command.number(5))
-                .map(
-                        id ->
-                                List.<Object>of(
-                                        id.toString(),
-                                        pending.get(id).consumer(),
-                                        idleMillis(model, id),
-                                        pending.get(id).count()))
+                .map(id ->
+                        List.<Object>of(
+                                id.toString(),
+                                pending.get(id).consumer(),
+                                idleMillis(model, id),
+                                pending.get(id).count()))
                 .toList();
     }
 

@@ -53,10 +53,9 @@ final class SubscribingClient extends RespClient {
         places =
                 places.stream()
                         .map(this::nextFrom)
-                        .filter(
-                                at ->
-                                        at < world.published.size()
-                                                && world.published.get(at).equals(message))
+                        .filter(at ->
+                                at < world.published.size()
+                                        && world.published.get(at).equals(message))
                         .map(at -> at + 1)
                         .distinct()
                         .toList();

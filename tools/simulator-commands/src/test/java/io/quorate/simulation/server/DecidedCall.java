@@ -43,14 +43,13 @@ public record DecidedCall(
         List<DecidedCall> calls = new ArrayList<>();
         for (MergedCall.Part part : MergedCall.decode(run).orElseThrow().parts()) {
             outcomes.next()
-                    .ifPresent(
-                            own ->
-                                    calls.add(
-                                            new DecidedCall(
-                                                    call.program(),
-                                                    Optional.of(part.call()),
-                                                    Optional.of(part.requests()),
-                                                    own)));
+                    .ifPresent(own ->
+                            calls.add(
+                                    new DecidedCall(
+                                            call.program(),
+                                            Optional.of(part.call()),
+                                            Optional.of(part.requests()),
+                                            own)));
         }
         return calls;
     }

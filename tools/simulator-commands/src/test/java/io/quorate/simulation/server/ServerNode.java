@@ -71,11 +71,10 @@ final class ServerNode implements SimServer.Instance {
                         group.node().peers(),
                         group.database(),
                         server.scheduler());
-        divergence.onDivergence(
-                error -> {
-                    world.diverged(host.id());
-                    host.restart();
-                });
+        divergence.onDivergence(error -> {
+            world.diverged(host.id());
+            host.restart();
+        });
         divergence.start();
         server.scheduler().every(CLIENT_PERIOD_MILLIS, this::actAsClient);
     }
@@ -102,13 +101,12 @@ final class ServerNode implements SimServer.Instance {
         Bytes call = world.calls.next();
         boolean isAtLeader = engine.status().leading();
         write(new ProgramCall(ServerWorld.PROGRAM, List.of(call)))
-                .whenComplete(
-                        (reply, failure) -> {
-                            if (!host.isDead()) {
-                                world.calls.answered(call, failure).ifPresent(host::fail);
-                                world.answered(host, isAtLeader, reply, failure);
-                            }
-                        });
+                .whenComplete((reply, failure) -> {
+                    if (!host.isDead()) {
+                        world.calls.answered(call, failure).ifPresent(host::fail);
+                        world.answered(host, isAtLeader, reply, failure);
+                    }
+                });
     }
 
     private CompletionStage<WriteReply> write(ProgramCall call) {

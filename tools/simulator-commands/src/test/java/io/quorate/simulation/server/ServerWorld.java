@@ -219,11 +219,10 @@ final class ServerWorld implements SimServer {
                             && !run.arguments().isEmpty()
                             && KvOperationCodec.decodeOutcome(result) instanceof KvOutcome.Replied;
             return decided(run)
-                    .or(
-                            () ->
-                                    isCallOfClient
-                                            ? calls.executed(run.arguments().get(0))
-                                            : Optional.empty());
+                    .or(() ->
+                            isCallOfClient
+                                    ? calls.executed(run.arguments().get(0))
+                                    : Optional.empty());
         }
         return Optional.empty();
     }

@@ -106,12 +106,11 @@ final class StoredLines {
 
     private void save(int database, Bytes key, Map<Bytes, Ends> lines) {
         List<Bytes> fields = new ArrayList<>();
-        lines.forEach(
-                (name, ends) -> {
-                    if (!ends.first().isEmpty()) {
-                        fields.addAll(List.of(name, ends.first(), ends.last()));
-                    }
-                });
+        lines.forEach((name, ends) -> {
+            if (!ends.first().isEmpty()) {
+                fields.addAll(List.of(name, ends.first(), ends.last()));
+            }
+        });
         if (fields.isEmpty()) {
             rows.delete(linesKey(database, key));
         } else {

@@ -46,11 +46,10 @@ public final class TicketCommands {
         Optional<Bytes> answer =
                 Optional.ofNullable(ticket.parcel())
                         .map(Parcel::reply)
-                        .or(
-                                () ->
-                                        request.word(1).equals("block")
-                                                ? run(db, ticket)
-                                                : retry(handover, ticket));
+                        .or(() ->
+                                request.word(1).equals("block")
+                                        ? run(db, ticket)
+                                        : retry(handover, ticket));
         if (answer.isPresent()) {
             stored.ifPresent(handover::remove);
         } else if (stored.isEmpty()) {
@@ -68,10 +67,8 @@ public final class TicketCommands {
 
     private static BlockingRequest blockingRequest(Database db, Request inner) {
         return Optional.of(inner)
-                .filter(
-                        named ->
-                                BlockingRequest.COMMANDS.contains(
-                                        db.all().commands().of(named).name()))
+                .filter(named ->
+                        BlockingRequest.COMMANDS.contains(db.all().commands().of(named).name()))
                 .flatMap(BlockingRequest::of)
                 .filter(parsed -> parsed.competition().isPresent())
                 .orElseThrow(RespError::syntax);

@@ -64,10 +64,8 @@ final class PermitCheck {
             case "select" -> databaseAt(1);
             case "watch" -> keys(Use.READ, 1, last);
             case "subscribe", "ssubscribe" ->
-                    channels(
-                            name ->
-                                    OPEN_CHANNELS.contains(name)
-                                            || permit.subscribable().contains(name));
+                    channels(name ->
+                            OPEN_CHANNELS.contains(name) || permit.subscribable().contains(name));
             case "psubscribe" -> channels(permit::coversPattern);
             case "publish", "spublish" ->
                     require(

@@ -81,11 +81,9 @@ public final class Reporter {
             return null;
         }
         List<UnitReport.Loss> losses = new ArrayList<>();
-        flushes.forEach(
-                (flush, count) ->
-                        losses.add(
-                                new UnitReport.Loss(
-                                        flush.command(), flush.target(), Bytes.EMPTY, count)));
+        flushes.forEach((flush, count) ->
+                losses.add(
+                        new UnitReport.Loss(flush.command(), flush.target(), Bytes.EMPTY, count)));
         if (isLarge) {
             String target = keys + " keys and " + elements + " elements, in database " + database;
             losses.add(new UnitReport.Loss("", target, cut(key), keys));

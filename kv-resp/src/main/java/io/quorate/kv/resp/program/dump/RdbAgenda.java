@@ -60,15 +60,12 @@ final class RdbAgenda {
 
     private void thenAll(long first, long count, Elements elements) {
         if (first < count) {
-            then(
-                    all -> {
-                        long[] next = {first};
-                        elements.write(
-                                all, first, () -> ++next[0] < count && out.size() < PIECE_BYTES);
-                        Invariant.check(
-                                next[0] > first, "a sequence has ended early", first, count);
-                        thenAll(next[0], count, elements);
-                    });
+            then(all -> {
+                long[] next = {first};
+                elements.write(all, first, () -> ++next[0] < count && out.size() < PIECE_BYTES);
+                Invariant.check(next[0] > first, "a sequence has ended early", first, count);
+                thenAll(next[0], count, elements);
+            });
         }
     }
 
@@ -79,11 +76,10 @@ final class RdbAgenda {
 
     private void thenEach(long index, long count, Element element) {
         if (index < count) {
-            then(
-                    all -> {
-                        element.write(all, index);
-                        thenEach(index + 1, count, element);
-                    });
+            then(all -> {
+                element.write(all, index);
+                thenEach(index + 1, count, element);
+            });
         }
     }
 

@@ -24,24 +24,22 @@ record RdbStream(RdbAgenda agenda, int database, Bytes key) {
     }
 
     private void countNodes(long counted, long first, long length) {
-        agenda.then(
-                all -> {
-                    if (first < length) {
-                        countNodes(counted + 1, first + node(all, first).size(), length);
-                    } else {
-                        agenda.out().number(counted);
-                    }
-                });
+        agenda.then(all -> {
+            if (first < length) {
+                countNodes(counted + 1, first + node(all, first).size(), length);
+            } else {
+                agenda.out().number(counted);
+            }
+        });
     }
 
     private void writeNodes(long first, long length) {
         if (first < length) {
-            agenda.then(
-                    all -> {
-                        List<Item> items = node(all, first);
-                        writer().node(items);
-                        writeNodes(first + items.size(), length);
-                    });
+            agenda.then(all -> {
+                List<Item> items = node(all, first);
+                writer().node(items);
+                writeNodes(first + items.size(), length);
+            });
         }
     }
 

@@ -65,11 +65,10 @@ public final class ValueReader {
             case STRING -> part(in::string);
             case LIST, SET, HASH -> repeat(() -> part(in::string));
             case ZSET ->
-                    repeat(
-                            () ->
-                                    scored(
-                                            in.string(),
-                                            Double.longBitsToDouble(in.littleEndian(Long.BYTES))));
+                    repeat(() ->
+                            scored(
+                                    in.string(),
+                                    Double.longBitsToDouble(in.littleEndian(Long.BYTES))));
             case ZSET_WITH_TEXT_SCORES -> repeat(() -> scored(in.string(), textScore()));
             case LIST_ZIPLIST, ZSET_ZIPLIST, HASH_ZIPLIST -> packed(true);
             case LIST_OF_ZIPLISTS -> repeat(() -> packed(true));

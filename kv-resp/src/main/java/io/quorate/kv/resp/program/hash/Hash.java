@@ -54,11 +54,10 @@ public final class Hash {
         boolean isRaised = fieldsMax > COMPACT_FIELDS_MAX || bytesMax > COMPACT_BYTES_MAX;
         boolean[] fits = {size() <= fieldsMax && (isRaised || isCompact())};
         if (fits[0]) {
-            forEach(
-                    (field, value) -> {
-                        fits[0] = Math.max(field.size(), value.size()) <= bytesMax;
-                        return fits[0];
-                    });
+            forEach((field, value) -> {
+                fits[0] = Math.max(field.size(), value.size()) <= bytesMax;
+                return fits[0];
+            });
         }
         return fits[0];
     }

@@ -76,13 +76,10 @@ public final class CountCommands {
             StoredCounts stored = new StoredCounts(db);
             reply.array(2 * (request.size() - 2));
             request.from(2)
-                    .forEach(
-                            name ->
-                                    reply.bulk(name)
-                                            .integer(
-                                                    maySee(db, name)
-                                                            ? stored.subscribers(kind, name)
-                                                            : 0));
+                    .forEach(name ->
+                            reply.bulk(name)
+                                    .integer(
+                                            maySee(db, name) ? stored.subscribers(kind, name) : 0));
         };
     }
 

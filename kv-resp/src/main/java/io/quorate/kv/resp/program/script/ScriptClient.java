@@ -114,10 +114,9 @@ final class ScriptClient {
         }
         DataCommand command =
                 find(request.word(0), request)
-                        .orElseThrow(
-                                () ->
-                                        new RespError(
-                                                "ERR Invalid command passed to redis.acl_check_cmd()"));
+                        .orElseThrow(() ->
+                                new RespError(
+                                        "ERR Invalid command passed to redis.acl_check_cmd()"));
         return (!isReadOnly || command.access() != Access.WRITE)
                 && denial(command.name(), command, request) == null;
     }
@@ -164,10 +163,8 @@ final class ScriptClient {
     private DataCommand command(String name, Request request) {
         DataCommand command =
                 find(name, request)
-                        .orElseThrow(
-                                () ->
-                                        new RespError(
-                                                "ERR Unknown Redis command called from script"));
+                        .orElseThrow(() ->
+                                new RespError("ERR Unknown Redis command called from script"));
         checkArity(command.accepts(request));
         return command;
     }
@@ -175,11 +172,10 @@ final class ScriptClient {
     private Optional<DataCommand> find(String name, Request request) {
         CommandTable<DataCommand> commands = databases.commands();
         return commands.named(name)
-                .or(
-                        () ->
-                                request.size() > 1
-                                        ? commands.named(name + "|" + request.word(1))
-                                        : Optional.empty());
+                .or(() ->
+                        request.size() > 1
+                                ? commands.named(name + "|" + request.word(1))
+                                : Optional.empty());
     }
 
     private static void checkArity(boolean isRight) {

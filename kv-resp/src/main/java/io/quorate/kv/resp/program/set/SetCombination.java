@@ -64,9 +64,8 @@ enum SetCombination {
             return;
         }
         sets.get(0)
-                .forEach(
-                        (key, value) ->
-                                others.stream().anyMatch(set -> (set.get(key) != null) != inOthers)
-                                        || visitor.test(key));
+                .forEach((key, value) ->
+                        others.stream().anyMatch(set -> (set.get(key) != null) != inOthers)
+                                || visitor.test(key));
     }
 }

@@ -51,12 +51,11 @@ final class InfoCommands {
         StoredStream stream = StoredStream.existing(db, request.get(2));
         ConsumerGroup group = ConsumerGroup.requiredBySubcommand(stream, request);
         Elements consumers = new Elements(db.budget(), reply);
-        group.forEachConsumer(
-                (name, seenMillis) -> {
-                    Reply out = consumers.add().map(3).bulk("name").bulk(name);
-                    out.bulk("pending").integer(group.pendingOf(name).all().size());
-                    out.bulk("idle").integer(Math.max(0, stream.nowMillis() - seenMillis));
-                });
+        group.forEachConsumer((name, seenMillis) -> {
+            Reply out = consumers.add().map(3).bulk("name").bulk(name);
+            out.bulk("pending").integer(group.pendingOf(name).all().size());
+            out.bulk("idle").integer(Math.max(0, stream.nowMillis() - seenMillis));
+        });
         consumers.writeArray(reply);
     }
 
@@ -64,13 +63,12 @@ final class InfoCommands {
         StoredStream stream = StoredStream.existing(db, request.get(2));
         Progress progress = stream.progress();
         Elements groups = new Elements(db.budget(), reply);
-        stream.forEachGroup(
-                group -> {
-                    Reply out = groups.add().map(6).bulk("name").bulk(group.name());
-                    out.bulk("consumers").integer(group.consumerCount());
-                    out.bulk("pending").integer(group.pending().all().size());
-                    writePosition(group.position(), progress, out);
-                });
+        stream.forEachGroup(group -> {
+            Reply out = groups.add().map(6).bulk("name").bulk(group.name());
+            out.bulk("consumers").integer(group.consumerCount());
+            out.bulk("pending").integer(group.pending().all().size());
+            writePosition(group.position(), progress, out);
+        });
         groups.writeArray(reply);
     }
 
@@ -148,25 +146,23 @@ final class InfoCommands {
         stream.write(stream.entries().all().first(count), false, reply.bulk("entries"));
         Progress progress = stream.progress();
         Elements groups = new Elements(budget, reply);
-        stream.forEachGroup(
-                group -> {
-                    Reply out = groups.add().map(7).bulk("name").bulk(group.name());
-                    writePosition(group.position(), progress, out);
-                    writePending(group, null, count, budget, out);
-                    writeConsumers(group, count, budget, out.bulk("consumers"));
-                });
+        stream.forEachGroup(group -> {
+            Reply out = groups.add().map(7).bulk("name").bulk(group.name());
+            writePosition(group.position(), progress, out);
+            writePending(group, null, count, budget, out);
+            writeConsumers(group, count, budget, out.bulk("consumers"));
+        });
         groups.writeArray(reply.bulk("groups"));
     }
 
     private static void writeConsumers(
             ConsumerGroup group, long count, Budget budget, Reply reply) {
         Elements consumers = new Elements(budget, reply);
-        group.forEachConsumer(
-                (name, seenMillis) -> {
-                    Reply out = consumers.add().map(4).bulk("name").bulk(name);
-                    out.bulk("seen-time").integer(seenMillis);
-                    writePending(group, name, count, budget, out);
-                });
+        group.forEachConsumer((name, seenMillis) -> {
+            Reply out = consumers.add().map(4).bulk("name").bulk(name);
+            out.bulk("seen-time").integer(seenMillis);
+            writePending(group, name, count, budget, out);
+        });
         consumers.writeArray(reply);
     }
 

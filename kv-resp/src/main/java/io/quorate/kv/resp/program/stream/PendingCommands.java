@@ -79,13 +79,12 @@ final class PendingCommands {
         }
         reply.bulk(group.pending().idAt(all.from()).toString());
         reply.bulk(group.pending().idAt(all.to() - 1).toString());
-        group.forEachConsumer(
-                (name, seenMillis) -> {
-                    long count = group.pendingOf(name).all().size();
-                    if (count > 0) {
-                        owners.add().array(2).bulk(name).bulk(Long.toString(count));
-                    }
-                });
+        group.forEachConsumer((name, seenMillis) -> {
+            long count = group.pendingOf(name).all().size();
+            if (count > 0) {
+                owners.add().array(2).bulk(name).bulk(Long.toString(count));
+            }
+        });
         owners.writeArray(reply);
     }
 

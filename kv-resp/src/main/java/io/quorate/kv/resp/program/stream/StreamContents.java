@@ -83,11 +83,10 @@ public record StreamContents(
     private static Group read(ConsumerGroup group, SizeCheck size) {
         size.add(group.name().size());
         List<Consumer> consumers = new ArrayList<>();
-        group.forEachConsumer(
-                (name, seenMillis) -> {
-                    size.add(name.size());
-                    consumers.add(new Consumer(name, seenMillis, readPending(group, name, size)));
-                });
+        group.forEachConsumer((name, seenMillis) -> {
+            size.add(name.size());
+            consumers.add(new Consumer(name, seenMillis, readPending(group, name, size)));
+        });
         ConsumerGroup.Position position = group.position();
         return new Group(
                 group.name(), position.lastDeliveredId(), position.entriesRead(), consumers);

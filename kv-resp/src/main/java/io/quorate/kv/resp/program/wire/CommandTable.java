@@ -59,13 +59,12 @@ public final class CommandTable<C extends Command> {
 
     private C subcommand(String container, Request request) {
         return named(container + "|" + request.word(1))
-                .orElseThrow(
-                        () ->
-                                new RespError(
-                                        "ERR unknown subcommand '"
-                                                + request.excerpt(1)
-                                                + "'. Try "
-                                                + container.toUpperCase(Locale.ROOT)
-                                                + " HELP."));
+                .orElseThrow(() ->
+                        new RespError(
+                                "ERR unknown subcommand '"
+                                        + request.excerpt(1)
+                                        + "'. Try "
+                                        + container.toUpperCase(Locale.ROOT)
+                                        + " HELP."));
     }
 }

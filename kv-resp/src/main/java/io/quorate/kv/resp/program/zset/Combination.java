@@ -45,16 +45,14 @@ final class Combination {
     static List<Scored> union(Budget budget, List<Operand> operands, Aggregate aggregate) {
         Combination union = new Combination(budget);
         for (Operand operand : smallestFirst(operands)) {
-            operand.visit(
-                    each -> {
-                        double score = zeroIfNaN(operand.weight() * each.score());
-                        Scored old = union.members.get(each.member());
-                        return union.put(
-                                old == null
-                                        ? new Scored(each.member(), score)
-                                        : new Scored(
-                                                old.member(), aggregate.of(old.score(), score)));
-                    });
+            operand.visit(each -> {
+                double score = zeroIfNaN(operand.weight() * each.score());
+                Scored old = union.members.get(each.member());
+                return union.put(
+                        old == null
+                                ? new Scored(each.member(), score)
+                                : new Scored(old.member(), aggregate.of(old.score(), score)));
+            });
         }
         return union.ranked();
     }
@@ -70,18 +68,17 @@ final class Combination {
             List<Operand> operands, Aggregate aggregate, Predicate<Scored> visitor) {
         List<Operand> sorted = smallestFirst(operands);
         Operand smallest = sorted.get(0);
-        smallest.visit(
-                each -> {
-                    double score = zeroIfNaN(smallest.weight() * each.score());
-                    for (Operand other : sorted.subList(1, sorted.size())) {
-                        OptionalDouble there = other.score(each.member());
-                        if (there.isEmpty()) {
-                            return true;
-                        }
-                        score = aggregate.of(score, other.weight() * there.getAsDouble());
-                    }
-                    return visitor.test(new Scored(each.member(), score));
-                });
+        smallest.visit(each -> {
+            double score = zeroIfNaN(smallest.weight() * each.score());
+            for (Operand other : sorted.subList(1, sorted.size())) {
+                OptionalDouble there = other.score(each.member());
+                if (there.isEmpty()) {
+                    return true;
+                }
+                score = aggregate.of(score, other.weight() * there.getAsDouble());
+            }
+            return visitor.test(new Scored(each.member(), score));
+        });
     }
 
     /**
@@ -97,16 +94,14 @@ final class Combination {
                         .collect(Collectors.partitioningBy(each -> each.size() < first.size() / 4));
         List<Operand> large = byIsSmall.getOrDefault(false, List.of());
         Combination difference = new Combination(budget);
-        first.visit(
-                each ->
-                        large.stream().anyMatch(other -> other.score(each.member()).isPresent())
-                                || difference.put(each));
+        first.visit(each ->
+                large.stream().anyMatch(other -> other.score(each.member()).isPresent())
+                        || difference.put(each));
         for (Operand small : byIsSmall.getOrDefault(true, List.of())) {
-            small.visit(
-                    each -> {
-                        difference.members.remove(each.member());
-                        return !difference.members.isEmpty();
-                    });
+            small.visit(each -> {
+                difference.members.remove(each.member());
+                return !difference.members.isEmpty();
+            });
         }
         return difference.ranked();
     }

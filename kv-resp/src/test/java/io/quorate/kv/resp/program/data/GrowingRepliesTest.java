@@ -76,59 +76,58 @@ class GrowingRepliesTest {
             delimiter = '|',
             textBlock =
                     """
-            strings | keys *
-            strings | scan 0 count 1000
-            hash    | hgetall k
-            hash    | hkeys k
-            hash    | hvals k
-            hash    | hmget k member1...
-            hash    | hscan k 0 count 1000
-            hash    | hrandfield k -150
-            hash    | hrandfield k 150 withvalues
-            hash    | dump k
-            list    | lrange k 0 -1
-            list    | lpop k 1000
-            list    | lmpop 1 k right count 1000
-            list    | sort k by nosort limit 0 900
-            list    | dump k
-            equal   | lpos k v count 0
-            set     | smembers k
-            set     | spop k 999
-            set     | srandmember k -150
-            set     | srandmember k 1000
-            set     | sunion k none
-            set     | sinter k k
-            set     | sdiff k none
-            zset    | zrange k 0 -1
-            zset    | zrevrangebyscore k inf -inf withscores
-            zset    | zrangebylex k - +
-            zset    | zpopmax k 1000
-            zset    | zmpop 1 k min count 1000
-            zset    | zrandmember k -150
-            zset    | zunion 2 k none
-            zset    | zscan k 0 count 1000
-            geo     | geopos k member1...
-            geo     | geosearch k fromlonlat 10 10 byradius 1 km withcoord
-            stream  | xrange k - + count 900
-            stream  | xrevrange k + - count 900
-            stream  | xinfo stream k full count 900
-            stream  | dump k
-            groups  | xinfo groups k
-            list    | eval return{string.rep('x',2000)} 0
-            """)
+                    strings | keys *
+                    strings | scan 0 count 1000
+                    hash    | hgetall k
+                    hash    | hkeys k
+                    hash    | hvals k
+                    hash    | hmget k member1...
+                    hash    | hscan k 0 count 1000
+                    hash    | hrandfield k -150
+                    hash    | hrandfield k 150 withvalues
+                    hash    | dump k
+                    list    | lrange k 0 -1
+                    list    | lpop k 1000
+                    list    | lmpop 1 k right count 1000
+                    list    | sort k by nosort limit 0 900
+                    list    | dump k
+                    equal   | lpos k v count 0
+                    set     | smembers k
+                    set     | spop k 999
+                    set     | srandmember k -150
+                    set     | srandmember k 1000
+                    set     | sunion k none
+                    set     | sinter k k
+                    set     | sdiff k none
+                    zset    | zrange k 0 -1
+                    zset    | zrevrangebyscore k inf -inf withscores
+                    zset    | zrangebylex k - +
+                    zset    | zpopmax k 1000
+                    zset    | zmpop 1 k min count 1000
+                    zset    | zrandmember k -150
+                    zset    | zunion 2 k none
+                    zset    | zscan k 0 count 1000
+                    geo     | geopos k member1...
+                    geo     | geosearch k fromlonlat 10 10 byradius 1 km withcoord
+                    stream  | xrange k - + count 900
+                    stream  | xrevrange k + - count 900
+                    stream  | xinfo stream k full count 900
+                    stream  | dump k
+                    groups  | xinfo groups k
+                    list    | eval return{string.rep('x',2000)} 0
+                    """)
     void aReplyIsStoppedWhileItGrows(String content, String command) {
         new TestProgram()
-                .call(
-                        context -> {
-                            Databases databases = fill(context, content);
-                            budget.replyBytesMax = 1_000;
-                            String line =
-                                    command.endsWith("...")
-                                            ? command.replace("...", " member1".repeat(SIZE))
-                                            : command;
-                            assertThatThrownBy(() -> run(databases, line))
-                                    .isInstanceOf(CountingBudget.ReplyStopped.class);
-                        });
+                .call(context -> {
+                    Databases databases = fill(context, content);
+                    budget.replyBytesMax = 1_000;
+                    String line =
+                            command.endsWith("...")
+                                    ? command.replace("...", " member1".repeat(SIZE))
+                                    : command;
+                    assertThatThrownBy(() -> run(databases, line))
+                            .isInstanceOf(CountingBudget.ReplyStopped.class);
+                });
     }
 
     @ParameterizedTest
@@ -139,15 +138,14 @@ class GrowingRepliesTest {
     })
     void aSampleThatCannotFitIsRefusedBeforeTheFirstPick(String content, String command) {
         new TestProgram()
-                .call(
-                        context -> {
-                            Databases databases = fill(context, content);
-                            budget.replyBytesMax = 1_000_000;
-                            budget.steps = 0;
-                            assertThatThrownBy(() -> run(databases, command))
-                                    .isInstanceOf(CountingBudget.ReplyStopped.class);
-                            assertThat(budget.steps).isLessThan(2_000);
-                        });
+                .call(context -> {
+                    Databases databases = fill(context, content);
+                    budget.replyBytesMax = 1_000_000;
+                    budget.steps = 0;
+                    assertThatThrownBy(() -> run(databases, command))
+                            .isInstanceOf(CountingBudget.ReplyStopped.class);
+                    assertThat(budget.steps).isLessThan(2_000);
+                });
     }
 
     private Databases fill(ProgramContext context, String content) {

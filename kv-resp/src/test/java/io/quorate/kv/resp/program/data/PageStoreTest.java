@@ -36,10 +36,8 @@ class PageStoreTest {
 
         assertThat(left).containsExactly(788, 276, 0);
         assertThat(program.wakeTime()).isEqualTo(Keyspace.NEVER);
-        store(
-                pages ->
-                        assertThat(List.of(pages.get(before, 3), pages.get(after, 1)))
-                                .containsOnly(PAGE));
+        store(pages ->
+                assertThat(List.of(pages.get(before, 3), pages.get(after, 1))).containsOnly(PAGE));
     }
 
     @ParameterizedTest
@@ -97,10 +95,8 @@ class PageStoreTest {
 
         assertThat(List.of(program.rows("p"), program.rows("o"), program.rows("s")))
                 .containsExactly(2, 2, 0);
-        store(
-                pages ->
-                        assertThat(List.of(pages.get(other, 1), pages.get(later, 1)))
-                                .containsOnly(PAGE));
+        store(pages ->
+                assertThat(List.of(pages.get(other, 1), pages.get(later, 1))).containsOnly(PAGE));
     }
 
     @Test
@@ -129,11 +125,10 @@ class PageStoreTest {
                 owned.add(new Owned(tree(table, size, deadline), table, size, deadline));
             } else if (choice < 14) {
                 Owned old = owned.remove(random.nextInt(owned.size()));
-                store(
-                        pages -> {
-                            pages.release(old.table(), old.tree(), old.deadline());
-                            pages.retain(table, old.tree(), deadline);
-                        });
+                store(pages -> {
+                    pages.release(old.table(), old.tree(), old.deadline());
+                    pages.retain(table, old.tree(), deadline);
+                });
                 owned.add(new Owned(old.tree(), table, old.pages(), deadline));
             } else if (choice == 14) {
                 store(pages -> pages.discardAll(table));
@@ -151,33 +146,28 @@ class PageStoreTest {
         assertThat(program.rows("p")).isEqualTo(owned.stream().mapToInt(Owned::pages).sum());
         assertThat(program.rows("o")).isEqualTo(owned.size()).isPositive();
         assertThat(program.rows("s")).isZero();
-        store(
-                pages ->
-                        owned.forEach(
-                                each ->
-                                        assertThat(pages.get(each.tree(), each.pages()))
-                                                .isEqualTo(PAGE)));
+        store(pages ->
+                owned.forEach(
+                        each -> assertThat(pages.get(each.tree(), each.pages())).isEqualTo(PAGE)));
     }
 
     private long tree(int table, int size, long deadline) {
         long[] id = new long[1];
-        store(
-                pages -> {
-                    id[0] = pages.newId();
-                    for (int number = 1; number <= size; number++) {
-                        pages.put(id[0], number, PAGE);
-                    }
-                    pages.retain(table, id[0], deadline);
-                });
+        store(pages -> {
+            id[0] = pages.newId();
+            for (int number = 1; number <= size; number++) {
+                pages.put(id[0], number, PAGE);
+            }
+            pages.retain(table, id[0], deadline);
+        });
         return id[0];
     }
 
     private void discard(long tree) {
-        store(
-                pages -> {
-                    pages.release(0, tree, Keyspace.NEVER);
-                    pages.discard(tree);
-                });
+        store(pages -> {
+            pages.release(0, tree, Keyspace.NEVER);
+            pages.discard(tree);
+        });
     }
 
     private void store(Consumer<PageStore> call) {
@@ -192,22 +182,21 @@ class PageStoreTest {
 
     @Test
     void aTreeNoticesALeafThatHasLostACell() {
-        program.call(
-                context -> {
-                    PageStore store = new PageStore(context);
-                    PageCache pages = new PageCache(store, new CountingBudget(), true);
-                    Tree tree = new Tree(pages);
-                    for (int i = 0; i < 400; i++) {
-                        tree.insert(i, PAGE);
-                    }
-                    Bytes root = tree.takeChangedRoot();
-                    pages.writeBack();
-                    Page leaf = Page.decode(store.get(Tree.idIn(root), 1));
-                    leaf.remove(0, 1);
-                    store.put(Tree.idIn(root), 1, leaf.encode());
+        program.call(context -> {
+            PageStore store = new PageStore(context);
+            PageCache pages = new PageCache(store, new CountingBudget(), true);
+            Tree tree = new Tree(pages);
+            for (int i = 0; i < 400; i++) {
+                tree.insert(i, PAGE);
+            }
+            Bytes root = tree.takeChangedRoot();
+            pages.writeBack();
+            Page leaf = Page.decode(store.get(Tree.idIn(root), 1));
+            leaf.remove(0, 1);
+            store.put(Tree.idIn(root), 1, leaf.encode());
 
-                    Tree damaged = new Tree(new PageCache(store, new CountingBudget(), true), root);
-                    assertThatThrownBy(() -> damaged.at(0)).isInstanceOf(Invariant.Violation.class);
-                });
+            Tree damaged = new Tree(new PageCache(store, new CountingBudget(), true), root);
+            assertThatThrownBy(() -> damaged.at(0)).isInstanceOf(Invariant.Violation.class);
+        });
     }
 }

@@ -50,12 +50,9 @@ final class TestProgram implements KvProgram {
     /** The number of rows of the {@link PageStore} that begin with a letter. */
     int rows(String kind) {
         List<Bytes> keys = new ArrayList<>();
-        call(
-                context ->
-                        context.plainTable("pages")
-                                .scan(
-                                        Scan.prefix(Bytes.utf8(kind)),
-                                        (key, value) -> keys.add(key)));
+        call(context ->
+                context.plainTable("pages")
+                        .scan(Scan.prefix(Bytes.utf8(kind)), (key, value) -> keys.add(key)));
         return keys.size();
     }
 

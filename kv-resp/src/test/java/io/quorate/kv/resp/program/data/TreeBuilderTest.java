@@ -26,23 +26,22 @@ class TreeBuilderTest {
                 IntStream.range(0, size)
                         .mapToObj(i -> Bytes.utf8("k".repeat(prefixBytes) + (100_000 + i)))
                         .toList();
-        program.call(
-                context -> {
-                    PageCache cache = new PageCache(new PageStore(context), budget, true);
-                    TreeBuilder builder = new TreeBuilder(new Tree(cache));
-                    keys.forEach(key -> builder.add(key, value));
-                    Tree tree = builder.flush();
-                    cache.writeBack();
+        program.call(context -> {
+            PageCache cache = new PageCache(new PageStore(context), budget, true);
+            TreeBuilder builder = new TreeBuilder(new Tree(cache));
+            keys.forEach(key -> builder.add(key, value));
+            Tree tree = builder.flush();
+            cache.writeBack();
 
-                    assertThat(tree.size()).isEqualTo(size);
-                    assertThat(keys.stream().map(tree::rank).toList())
-                            .isEqualTo(LongStream.range(0, size).boxed().toList());
-                    List<Bytes> shuffled = new ArrayList<>(keys);
-                    Collections.shuffle(shuffled, new Random(1));
-                    assertThat(shuffled.stream().map(tree::remove).toList())
-                            .isEqualTo(Collections.nCopies(size, value));
-                    cache.writeBack();
-                });
+            assertThat(tree.size()).isEqualTo(size);
+            assertThat(keys.stream().map(tree::rank).toList())
+                    .isEqualTo(LongStream.range(0, size).boxed().toList());
+            List<Bytes> shuffled = new ArrayList<>(keys);
+            Collections.shuffle(shuffled, new Random(1));
+            assertThat(shuffled.stream().map(tree::remove).toList())
+                    .isEqualTo(Collections.nCopies(size, value));
+            cache.writeBack();
+        });
 
         assertThat(program.rows("p")).isZero();
     }
@@ -50,21 +49,20 @@ class TreeBuilderTest {
     @Test
     void costsAFractionOfSingleInsertions() {
         Bytes value = Bytes.utf8("element");
-        program.call(
-                context -> {
-                    PageCache cache = new PageCache(new PageStore(context), budget, true);
-                    TreeBuilder builder = new TreeBuilder(new Tree(cache));
-                    for (int i = 0; i < 5_000; i++) {
-                        builder.add(Bytes.EMPTY, value);
-                    }
-                    builder.flush();
-                    long built = budget.steps;
+        program.call(context -> {
+            PageCache cache = new PageCache(new PageStore(context), budget, true);
+            TreeBuilder builder = new TreeBuilder(new Tree(cache));
+            for (int i = 0; i < 5_000; i++) {
+                builder.add(Bytes.EMPTY, value);
+            }
+            builder.flush();
+            long built = budget.steps;
 
-                    Tree tree = new Tree(cache);
-                    for (int i = 0; i < 5_000; i++) {
-                        tree.insert(i, value);
-                    }
-                    assertThat(built).isPositive().isLessThan((budget.steps - built) / 4);
-                });
+            Tree tree = new Tree(cache);
+            for (int i = 0; i < 5_000; i++) {
+                tree.insert(i, value);
+            }
+            assertThat(built).isPositive().isLessThan((budget.steps - built) / 4);
+        });
     }
 }

@@ -68,36 +68,29 @@ class TreeTest implements KvProgram {
         TreeMap<Bytes, Bytes> model = new TreeMap<>();
         for (int call = 0; call < 30; call++) {
             boolean grows = call % 15 < 7;
-            command(
-                    db -> {
-                        Tree tree = db.tree(KEY, Type.HASH);
-                        for (int step = 0; step < stepsOfCall; step++) {
-                            Bytes key =
-                                    Bytes.wrap(new byte[random.nextInt(keyBytesMax)])
-                                            .concat(any(4));
-                            if (random.nextInt(10) < (grows ? 8 : 1)) {
-                                Bytes value = any(valueBytesMax);
-                                Bytes known =
-                                        random.nextInt(4) == 0
-                                                ? Objects.requireNonNullElse(
-                                                        model.ceilingKey(key), key)
-                                                : key;
-                                assertThat(tree.put(known, value))
-                                        .isEqualTo(model.put(known, value));
-                            } else {
-                                Bytes known =
-                                        Objects.requireNonNullElse(model.ceilingKey(key), key);
-                                assertThat(tree.remove(known)).isEqualTo(model.remove(known));
-                            }
-                        }
-                    });
+            command(db -> {
+                Tree tree = db.tree(KEY, Type.HASH);
+                for (int step = 0; step < stepsOfCall; step++) {
+                    Bytes key = Bytes.wrap(new byte[random.nextInt(keyBytesMax)]).concat(any(4));
+                    if (random.nextInt(10) < (grows ? 8 : 1)) {
+                        Bytes value = any(valueBytesMax);
+                        Bytes known =
+                                random.nextInt(4) == 0
+                                        ? Objects.requireNonNullElse(model.ceilingKey(key), key)
+                                        : key;
+                        assertThat(tree.put(known, value)).isEqualTo(model.put(known, value));
+                    } else {
+                        Bytes known = Objects.requireNonNullElse(model.ceilingKey(key), key);
+                        assertThat(tree.remove(known)).isEqualTo(model.remove(known));
+                    }
+                }
+            });
             command(db -> compare(db.tree(KEY, Type.HASH), model));
         }
-        command(
-                db -> {
-                    Tree tree = db.tree(KEY, Type.HASH);
-                    tree.removeRange(0, tree.size());
-                });
+        command(db -> {
+            Tree tree = db.tree(KEY, Type.HASH);
+            tree.removeRange(0, tree.size());
+        });
         assertThat(storedRows).isZero();
     }
 
@@ -160,28 +153,27 @@ class TreeTest implements KvProgram {
     void listBehavesLikeAnArrayList() {
         List<Bytes> model = new ArrayList<>();
         for (int call = 0; call < 60; call++) {
-            command(
-                    db -> {
-                        Tree list = db.tree(KEY, Type.LIST);
-                        for (int step = 0; step < 400; step++) {
-                            int index =
-                                    random.nextBoolean()
-                                            ? model.size() * random.nextInt(2)
-                                            : random.nextInt(model.size() + 1);
-                            model.add(index, any(random.nextInt(50) == 0 ? 5_000 : 200));
-                            list.insert(index, model.get(index));
-                        }
-                        int from = random.nextInt(model.size());
-                        int to = from + random.nextInt(Math.min(1_000, model.size() - from));
-                        model.set(from, any(2_000));
-                        list.set(from, model.get(from));
-                        List<Bytes> seen = new ArrayList<>();
-                        list.forEach(from, to, true, (key, value) -> seen.add(value));
-                        Collections.reverse(seen);
-                        assertThat(seen).isEqualTo(model.subList(from, to));
-                        list.removeRange(from, to);
-                        model.subList(from, to).clear();
-                    });
+            command(db -> {
+                Tree list = db.tree(KEY, Type.LIST);
+                for (int step = 0; step < 400; step++) {
+                    int index =
+                            random.nextBoolean()
+                                    ? model.size() * random.nextInt(2)
+                                    : random.nextInt(model.size() + 1);
+                    model.add(index, any(random.nextInt(50) == 0 ? 5_000 : 200));
+                    list.insert(index, model.get(index));
+                }
+                int from = random.nextInt(model.size());
+                int to = from + random.nextInt(Math.min(1_000, model.size() - from));
+                model.set(from, any(2_000));
+                list.set(from, model.get(from));
+                List<Bytes> seen = new ArrayList<>();
+                list.forEach(from, to, true, (key, value) -> seen.add(value));
+                Collections.reverse(seen);
+                assertThat(seen).isEqualTo(model.subList(from, to));
+                list.removeRange(from, to);
+                model.subList(from, to).clear();
+            });
         }
         command(db -> assertThat(values(db, KEY)).isEqualTo(model));
     }
@@ -189,13 +181,12 @@ class TreeTest implements KvProgram {
     @Test
     void moreNewCellsThanACorrectionHoldsAreCounted() {
         for (int cells : List.of(50_000, 200)) {
-            command(
-                    db -> {
-                        Tree list = db.tree(KEY, Type.LIST);
-                        for (int i = 0; i < cells; i++) {
-                            list.insert(i, Bytes.EMPTY);
-                        }
-                    });
+            command(db -> {
+                Tree list = db.tree(KEY, Type.LIST);
+                for (int i = 0; i < cells; i++) {
+                    list.insert(i, Bytes.EMPTY);
+                }
+            });
         }
 
         command(db -> assertThat(db.tree(KEY, Type.LIST).at(0).value()).isEqualTo(Bytes.EMPTY));
@@ -228,29 +219,28 @@ class TreeTest implements KvProgram {
             })
     void pagesAreSweptHoweverTheirKeyGoes(String how) {
         command(db -> fill(db, 30_000));
-        command(
-                db -> {
-                    Entry entry = db.get(KEY);
-                    switch (how) {
-                        case "delete" -> db.delete(KEY);
-                        case "overwrite" -> db.put(KEY, KEY, Keyspace.NEVER);
-                        case "expire" -> db.setDeadline(entry, nowMillis + 500);
-                        case "expire at once" -> db.setDeadline(entry, nowMillis);
-                        case "flush" -> db.all().flush(0);
-                        case "flush and expire" -> {
-                            db.setDeadline(entry, nowMillis + 1_000_000);
-                            db.all().flush(0);
-                        }
-                        case "move and flush" -> {
-                            db.moveTree(entry, db.all().get(1), KEY);
-                            db.all().flush(1);
-                        }
-                        default -> {
-                            db.tree(OTHER, Type.LIST).insert(0, KEY);
-                            db.moveTree(db.get(OTHER), db, KEY);
-                        }
-                    }
-                });
+        command(db -> {
+            Entry entry = db.get(KEY);
+            switch (how) {
+                case "delete" -> db.delete(KEY);
+                case "overwrite" -> db.put(KEY, KEY, Keyspace.NEVER);
+                case "expire" -> db.setDeadline(entry, nowMillis + 500);
+                case "expire at once" -> db.setDeadline(entry, nowMillis);
+                case "flush" -> db.all().flush(0);
+                case "flush and expire" -> {
+                    db.setDeadline(entry, nowMillis + 1_000_000);
+                    db.all().flush(0);
+                }
+                case "move and flush" -> {
+                    db.moveTree(entry, db.all().get(1), KEY);
+                    db.all().flush(1);
+                }
+                default -> {
+                    db.tree(OTHER, Type.LIST).insert(0, KEY);
+                    db.moveTree(db.get(OTHER), db, KEY);
+                }
+            }
+        });
         assertThat(storedRows).isGreaterThan(1_000);
 
         passASecond();
@@ -261,24 +251,22 @@ class TreeTest implements KvProgram {
     @Test
     void pagesStayWhileAKeyHasThem() {
         command(db -> fill(db, 1_000));
-        command(
-                db -> {
-                    db.setDeadline(db.get(KEY), nowMillis + 500);
-                    db.moveTree(db.get(KEY), db.all().get(1), OTHER);
-                    Database second = db.all().get(1);
-                    second.setDeadline(second.get(OTHER), Keyspace.NEVER);
-                    db.put(KEY, KEY, Keyspace.NEVER);
-                    db.all().flush(0);
-                    second.copyTree(second.get(OTHER), db.all().get(0), KEY);
-                });
+        command(db -> {
+            db.setDeadline(db.get(KEY), nowMillis + 500);
+            db.moveTree(db.get(KEY), db.all().get(1), OTHER);
+            Database second = db.all().get(1);
+            second.setDeadline(second.get(OTHER), Keyspace.NEVER);
+            db.put(KEY, KEY, Keyspace.NEVER);
+            db.all().flush(0);
+            second.copyTree(second.get(OTHER), db.all().get(0), KEY);
+        });
 
         passASecond();
 
-        command(
-                db ->
-                        assertThat(values(db, KEY))
-                                .hasSize(1_000)
-                                .isEqualTo(values(db.all().get(1), OTHER)));
+        command(db ->
+                assertThat(values(db, KEY))
+                        .hasSize(1_000)
+                        .isEqualTo(values(db.all().get(1), OTHER)));
     }
 
     private void fill(Database db, int size) {

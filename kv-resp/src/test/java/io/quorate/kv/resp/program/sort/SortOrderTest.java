@@ -37,13 +37,11 @@ class SortOrderTest {
             if (random.nextBoolean()) {
                 options.add("get h:*->weight get # get h:*->none");
                 selected =
-                        selected.flatMap(
-                                element ->
-                                        Stream.of(
-                                                Objects.toString(
-                                                        weights.get(element), DecodingClient.NIL),
-                                                element,
-                                                DecodingClient.NIL));
+                        selected.flatMap(element ->
+                                Stream.of(
+                                        Objects.toString(weights.get(element), DecodingClient.NIL),
+                                        element,
+                                        DecodingClient.NIL));
             }
             Collections.shuffle(options, random);
             check(String.join(" ", options), selected.toList());

@@ -93,11 +93,8 @@ class GroupProgressTest {
         }
         List<List<String>> counts =
                 consumers.stream()
-                        .map(
-                                name ->
-                                        List.of(
-                                                name,
-                                                "" + Collections.frequency(owners.values(), name)))
+                        .map(name ->
+                                List.of(name, "" + Collections.frequency(owners.values(), name)))
                         .toList();
         client.expect(
                 List.of(

@@ -104,11 +104,8 @@ class LargeStreamsTest {
         Map<String, Long> small = costs(1_000);
         Map<String, Long> large = costs(Boolean.getBoolean("quorate.soak") ? 1_000_000 : 30_000);
         assertThat(large)
-                .allSatisfy(
-                        (request, steps) ->
-                                assertThat(steps)
-                                        .as(request)
-                                        .isLessThanOrEqualTo(3 * small.get(request)));
+                .allSatisfy((request, steps) ->
+                        assertThat(steps).as(request).isLessThanOrEqualTo(3 * small.get(request)));
     }
 
     @ParameterizedTest

@@ -22,14 +22,14 @@ class AdditionTest {
             delimiter = '|',
             textBlock =
                     """
-            ''    | 1 | 3 | down 4 same 5 new 6 up 7
-            nx    | 1 | 1 | down 5 same 5 up 5 new 6
-            xx    | 0 | 2 | down 4 same 5 up 7
-            gt    | 1 | 2 | down 5 same 5 new 6 up 7
-            lt    | 1 | 2 | down 4 same 5 up 5 new 6
-            xx gt | 0 | 1 | down 5 same 5 up 7
-            lt xx | 0 | 1 | down 4 same 5 up 5
-            """)
+                    ''    | 1 | 3 | down 4 same 5 new 6 up 7
+                    nx    | 1 | 1 | down 5 same 5 up 5 new 6
+                    xx    | 0 | 2 | down 4 same 5 up 7
+                    gt    | 1 | 2 | down 5 same 5 new 6 up 7
+                    lt    | 1 | 2 | down 4 same 5 up 5 new 6
+                    xx gt | 0 | 1 | down 5 same 5 up 7
+                    lt xx | 0 | 1 | down 4 same 5 up 5
+                    """)
     void optionsDecideWhichMembersChangeAndWhichAreCounted(
             String options, int added, int changed, String result) {
         for (String key : List.of("plain", "counted")) {

@@ -134,11 +134,10 @@ class RangeFormsTest {
         client.expect(withScores(members), "zrange out 0 -1 withscores");
         client.expect(
                 scores.keySet().stream()
-                        .map(
-                                member ->
-                                        members.contains(member)
-                                                ? scores.get(member).toString()
-                                                : DecodingClient.NIL)
+                        .map(member ->
+                                members.contains(member)
+                                        ? scores.get(member).toString()
+                                        : DecodingClient.NIL)
                         .toList(),
                 "zmscore out",
                 scores.keySet());

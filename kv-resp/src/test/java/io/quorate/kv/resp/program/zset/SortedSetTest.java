@@ -98,10 +98,8 @@ class SortedSetTest {
         one.keySet().removeAll(other.keySet());
         program.ask("zdiffstore", "one", 2, "one", "other");
         assertThat(program.strings("zrange", "one", 0, -1)).isEqualTo(ranked(one));
-        one.forEach(
-                (member, score) ->
-                        assertThat(program.strings("zscore", "one", member))
-                                .containsExactly("" + score));
+        one.forEach((member, score) ->
+                assertThat(program.strings("zscore", "one", member)).containsExactly("" + score));
     }
 
     @ParameterizedTest
@@ -139,11 +137,10 @@ class SortedSetTest {
     void manyMembersCostAtMostThreeTimesAThousand() {
         Map<String, Long> ofThousand = costs("thousand", 1_000);
         costs("many", Boolean.getBoolean("quorate.soak") ? 1_000_000 : 50_000)
-                .forEach(
-                        (command, steps) ->
-                                assertThat(steps)
-                                        .as(command)
-                                        .isLessThanOrEqualTo(3 * ofThousand.get(command)));
+                .forEach((command, steps) ->
+                        assertThat(steps)
+                                .as(command)
+                                .isLessThanOrEqualTo(3 * ofThousand.get(command)));
     }
 
     private Map<String, Long> costs(String key, int size) {

@@ -76,17 +76,16 @@ class WeightedCombinationsTest {
         for (int i = 0; i < keys.size(); i++) {
             long weight = weights.get(i);
             model.get(keys.get(i))
-                    .forEach(
-                            (member, score) ->
-                                    result.merge(
-                                            member,
-                                            score * weight,
-                                            (one, other) ->
-                                                    switch (aggregate) {
-                                                        case "min" -> Math.min(one, other);
-                                                        case "max" -> Math.max(one, other);
-                                                        default -> one + other;
-                                                    }));
+                    .forEach((member, score) ->
+                            result.merge(
+                                    member,
+                                    score * weight,
+                                    (one, other) ->
+                                            switch (aggregate) {
+                                                case "min" -> Math.min(one, other);
+                                                case "max" -> Math.max(one, other);
+                                                default -> one + other;
+                                            }));
         }
         if (needsAll) {
             keys.forEach(key -> result.keySet().retainAll(model.get(key).keySet()));
@@ -101,10 +100,8 @@ class WeightedCombinationsTest {
                                 .sorted(
                                         Map.Entry.<String, Long>comparingByValue()
                                                 .thenComparing(Map.Entry.comparingByKey()))
-                                .flatMap(
-                                        each ->
-                                                Stream.of(
-                                                        each.getKey(), each.getValue().toString()))
+                                .flatMap(each ->
+                                        Stream.of(each.getKey(), each.getValue().toString()))
                                 .toList());
     }
 

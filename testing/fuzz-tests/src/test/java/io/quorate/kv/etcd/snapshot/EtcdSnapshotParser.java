@@ -25,12 +25,11 @@ public final class EtcdSnapshotParser {
         try (FileChannel channel = FileChannel.open(Scratch.file("etcd.db", repaired(input)))) {
             SnapshotFile file = new SnapshotFile(channel, 256);
             AtomicLong keys = new AtomicLong();
-            Parser.unrefused(
-                    () -> {
-                        file.forEachKey(key -> keys.incrementAndGet());
-                        file.forEachLease(lease -> {});
-                        return file.hasChanged();
-                    });
+            Parser.unrefused(() -> {
+                file.forEachKey(key -> keys.incrementAndGet());
+                file.forEachLease(lease -> {});
+                return file.hasChanged();
+            });
             if (keys.get() != file.keys()) {
                 throw new AssertionError(keys + " keys are read, but " + file.keys() + " counted");
             }

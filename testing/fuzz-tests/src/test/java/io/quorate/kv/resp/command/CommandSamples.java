@@ -24,11 +24,10 @@ public final class CommandSamples {
     /** The names and options of all commands, each between spaces. */
     public static List<String> keywords() {
         return CommandDoc.ALL.values().stream()
-                .flatMap(
-                        doc ->
-                                Stream.concat(
-                                        Stream.of(doc.name().replace('|', ' ')),
-                                        tokens(Argument.parse(doc.syntax()))))
+                .flatMap(doc ->
+                        Stream.concat(
+                                Stream.of(doc.name().replace('|', ' ')),
+                                tokens(Argument.parse(doc.syntax()))))
                 .distinct()
                 .map(word -> " " + word + " ")
                 .toList();

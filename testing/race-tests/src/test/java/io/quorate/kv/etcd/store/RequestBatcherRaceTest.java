@@ -39,11 +39,9 @@ class RequestBatcherRaceTest {
                     concurrently(
                             () -> node.loop.runDue(),
                             () ->
-                                    Burst.run(
-                                            () ->
-                                                    second.set(
-                                                            node.batcher.submit(
-                                                                    new Request.Compact(2)))));
+                                    Burst.run(() ->
+                                            second.set(
+                                                    node.batcher.submit(new Request.Compact(2)))));
                     node.loop.runDue();
                     check(
                             first.isDone() && done(2).equals(second.get().getNow(null)),

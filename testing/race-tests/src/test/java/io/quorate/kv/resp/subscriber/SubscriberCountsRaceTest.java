@@ -98,11 +98,10 @@ class SubscriberCountsRaceTest {
 
         @Override
         public void write(Enrolment.Write write) {
-            loop.execute(
-                    () -> {
-                        stored = Integer.parseInt(write.arguments().get(2).toUtf8());
-                        write.onReply().accept(Bytes.EMPTY);
-                    });
+            loop.execute(() -> {
+                stored = Integer.parseInt(write.arguments().get(2).toUtf8());
+                write.onReply().accept(Bytes.EMPTY);
+            });
         }
     }
 }

@@ -51,11 +51,10 @@ class MailboxRaceTest {
                     world.mailbox.open();
                     concurrently(
                             () ->
-                                    Burst.run(
-                                            () -> {
-                                                world.mailbox.put(1);
-                                                world.mailbox.put(2);
-                                            }),
+                                    Burst.run(() -> {
+                                        world.mailbox.put(1);
+                                        world.mailbox.put(2);
+                                    }),
                             () -> world.mailbox.putAndWork(3),
                             world.lanes::settle);
                     world.checkAllDone();
@@ -140,11 +139,10 @@ class MailboxRaceTest {
                     world.mailbox.open();
                     concurrently(
                             () ->
-                                    Burst.run(
-                                            () -> {
-                                                world.mailbox.putAndWork(1);
-                                                world.mailbox.putAndWork(2);
-                                            }),
+                                    Burst.run(() -> {
+                                        world.mailbox.putAndWork(1);
+                                        world.mailbox.putAndWork(2);
+                                    }),
                             () -> Burst.run(() -> world.mailbox.putAndWork(3)),
                             world.lanes::settle);
                     world.checkAllDone();

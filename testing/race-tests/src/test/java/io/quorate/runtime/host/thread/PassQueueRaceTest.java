@@ -63,11 +63,10 @@ class PassQueueRaceTest {
                     World world = new World();
                     CountDownLatch blocks = new CountDownLatch(1);
                     CompletableFuture<Void> later = new CompletableFuture<>();
-                    world.lane.execute(
-                            () -> {
-                                blocks.countDown();
-                                later.join();
-                            });
+                    world.lane.execute(() -> {
+                        blocks.countDown();
+                        later.join();
+                    });
                     concurrently(
                             world.pool::runNext,
                             () -> {
@@ -118,11 +117,10 @@ class PassQueueRaceTest {
         final AtomicInteger wakeUps = new AtomicInteger();
 
         void add() {
-            lane.execute(
-                    () -> {
-                        runs.incrementAndGet();
-                        Burst.wake(() -> wakeUps.incrementAndGet());
-                    });
+            lane.execute(() -> {
+                runs.incrementAndGet();
+                Burst.wake(() -> wakeUps.incrementAndGet());
+            });
         }
 
         void settle() {

@@ -25,11 +25,10 @@ class WorkerPoolRaceTest {
                     AtomicInteger done = new AtomicInteger();
                     pool.execute(first::raise);
                     first.await();
-                    pool.execute(
-                            () -> {
-                                second.await();
-                                done.incrementAndGet();
-                            });
+                    pool.execute(() -> {
+                        second.await();
+                        done.incrementAndGet();
+                    });
                     pool.execute(second::raise);
                     second.await();
                     concurrently(

@@ -24,9 +24,8 @@ class ScriptCacheRaceTest {
                     concurrently(
                             () -> compiled.put("a", cache.compile("a", TEXT)),
                             () -> compiled.put("b", cache.compile("b", TEXT)));
-                    compiled.forEach(
-                            (sha, script) ->
-                                    check(cache.compile(sha, TEXT).equals(script), "a hit"));
+                    compiled.forEach((sha, script) ->
+                            check(cache.compile(sha, TEXT).equals(script), "a hit"));
                 });
     }
 }
