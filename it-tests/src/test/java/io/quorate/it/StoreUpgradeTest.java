@@ -103,6 +103,17 @@ class StoreUpgradeTest {
     }
 
     @Test
+    void aGroupThatBeginsWithoutAVoterHasItsTablesToo() throws IOException {
+        try (DiskGroup group = new DiskGroup(folder, "raft", false, with("CREATE TABLE t (x)"))) {
+            group.start(1, 2);
+            group.replica(1).found();
+            group.replica(2).found();
+
+            assertThat(group.submit(2, "INSERT INTO t VALUES (1)")).isEqualTo("false");
+        }
+    }
+
+    @Test
     void aRejectedMigrationIsAConcernUntilItsFileIsCorrected() throws IOException {
         String first = "CREATE TABLE t (x)";
         try (DiskGroup group =

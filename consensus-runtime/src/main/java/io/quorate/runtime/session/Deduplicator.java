@@ -181,33 +181,33 @@ final class Deduplicator {
      */
     private Bytes applyToContext(Decision decision, State state) {
         ContextCommand command = ContextCommand.decode(decision.command());
-        if (command instanceof ContextCommand.Announce announce) {
-            begin(announce.timeMillis(), decision.position(), state);
-            context.announce(announce, decision.position());
-            return Bytes.EMPTY;
-        }
+        long position = decision.position();
         Invariant.check(
-                context.versions().hasBegun(),
+                command instanceof ContextCommand.Announce || context.versions().hasBegun(),
                 "position %d uses the group's versions, but the state has lost its session rows",
-                decision.position());
-        if (command instanceof ContextCommand.Requiring requiring) {
-            context.require(requiring.version(), decision.position());
-            return applyWithin(decision, requiring.command(), state);
-        }
-        if (command instanceof ContextCommand.Stamped stamped) {
-            return at(stamped.stamp(), () -> applyWithin(decision, stamped.command(), state));
-        }
-        if (command instanceof ContextCommand.Upgrade upgrade) {
-            return at(
-                    upgrade.stamp(), () -> context.upgrade(upgrade.content(), decision.position()));
-        }
-        ContextCommand.Fire fire = (ContextCommand.Fire) command;
-        return at(
-                fire.stamp(),
-                () -> {
-                    context.fire(fire.countMax(), decision.position());
-                    return Bytes.EMPTY;
-                });
+                position);
+        return switch (command) {
+            case ContextCommand.Announce announce -> {
+                begin(announce.timeMillis(), position, state);
+                context.announce(announce, position);
+                yield Bytes.EMPTY;
+            }
+            case ContextCommand.Requiring(int version, Bytes inner) -> {
+                context.require(version, position);
+                yield applyWithin(decision, inner, state);
+            }
+            case ContextCommand.Stamped(var stamp, Bytes inner) ->
+                    at(stamp, () -> applyWithin(decision, inner, state));
+            case ContextCommand.Upgrade(var stamp, Bytes content) ->
+                    at(stamp, () -> context.upgrade(content, position));
+            case ContextCommand.Fire(var stamp, int countMax) ->
+                    at(
+                            stamp,
+                            () -> {
+                                context.fire(countMax, position);
+                                return Bytes.EMPTY;
+                            });
+        };
     }
 
     private Bytes applyWithin(Decision outer, Bytes command, State state) {

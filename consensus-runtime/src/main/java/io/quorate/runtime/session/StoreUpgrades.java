@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * Puts the {@link io.quorate.api.TransactionalStore.Upgrades} of a store into the log, at the
  * leader. A process does not try again once one was rejected. Thread-safe.
  *
- * <p>Invariant: they are proposed only when every member has just announced the same ones.
+ * <p>Invariant: they are proposed only when every member has just announced the same ones, but for
+ * the founders of a new group that have never been up.
  */
 final class StoreUpgrades {
 
@@ -32,6 +33,7 @@ final class StoreUpgrades {
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
     private final ConsensusEngine engine;
+    private final Deduplicator deduplicator;
     private final ReplicatedContext context;
     private final PeerClocks clocks;
     private final Lanes lanes;
@@ -46,9 +48,10 @@ final class StoreUpgrades {
     private List<NodeId> lastOthers = List.of();
 
     StoreUpgrades(
-            ConsensusEngine engine, ReplicatedContext context, PeerClocks clocks, Lanes lanes) {
+            ConsensusEngine engine, Deduplicator deduplicator, PeerClocks clocks, Lanes lanes) {
         this.engine = engine;
-        this.context = context;
+        this.deduplicator = deduplicator;
+        this.context = deduplicator.context();
         this.clocks = clocks;
         this.lanes = lanes;
         this.alarm = new Alarm(lanes, this::check);
@@ -131,8 +134,19 @@ final class StoreUpgrades {
 
     private boolean haveAllTheSame(EngineStatus status) {
         return status.membership().members().stream()
-                .allMatch(
-                        member -> hasSame(member.id(), VersionExchange.FRESH_NANOS).orElse(false));
+                .map(Member::id)
+                .allMatch(id ->
+                        hasSame(id, VersionExchange.FRESH_NANOS)
+                                .orElseGet(() -> isAbsentFounder(id)));
+    }
+
+    /**
+     * A new group that has begun without a voter still needs its tables before the first command.
+     */
+    private boolean isAbsentFounder(NodeId member) {
+        return deduplicator.isNewGroup()
+                && hasSame(member, Long.MAX_VALUE).isEmpty()
+                && !clocks.connected().contains(member);
     }
 
     private void onResults(List<ProposalResult> results) {

@@ -34,17 +34,13 @@ public final class SubmittedCommands {
                     ? call.timeMillis()
                     : 0;
         }
-        ContextCommand context = ContextCommand.decode(command);
-        if (context instanceof ContextCommand.Requiring requiring) {
-            return timeOf(requiring.command()).orElse(0);
-        }
-        if (context instanceof ContextCommand.Upgrade upgrade) {
-            return upgrade.stamp().timeMillis();
-        }
-        if (context instanceof ContextCommand.Fire fire) {
-            return fire.stamp().timeMillis();
-        }
-        return context instanceof ContextCommand.Stamped stamped ? stamped.stamp().timeMillis() : 0;
+        return switch (ContextCommand.decode(command)) {
+            case ContextCommand.Requiring requiring -> timeOf(requiring.command()).orElse(0);
+            case ContextCommand.Upgrade upgrade -> upgrade.stamp().timeMillis();
+            case ContextCommand.Fire fire -> fire.stamp().timeMillis();
+            case ContextCommand.Stamped stamped -> stamped.stamp().timeMillis();
+            case ContextCommand.Announce _ -> 0;
+        };
     }
 
     /**

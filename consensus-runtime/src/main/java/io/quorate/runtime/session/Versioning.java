@@ -70,7 +70,7 @@ final class Versioning implements ReplicatedContext.Listener {
                                 reads,
                                 lanes,
                                 timeout);
-        this.upgrades = new StoreUpgrades(engine, context, clocks, lanes);
+        this.upgrades = new StoreUpgrades(engine, deduplicator, clocks, lanes);
         this.stamper =
                 new Stamper(
                         engine, deduplicator, clocks, exchange, upgrades, polls, lanes::nanoTime);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Env;
@@ -49,7 +50,8 @@ record StoredOptions(Path folder, List<String> lines) {
      * @throws IOException if it cannot
      */
     void correct(DBOptions options, List<ColumnFamilyDescriptor> families) throws IOException {
-        if (valuesOf("compaction_filter_factory").stream()
+        if (Stream.of("compaction_filter", "compaction_filter_factory")
+                .flatMap(option -> valuesOf(option).stream())
                 .anyMatch(name -> name.contains("TtlCompactionFilter"))) {
             throw refusal(
                     "was written through TtlDB, whose values end with a time and expire; copy its data with commands instead");

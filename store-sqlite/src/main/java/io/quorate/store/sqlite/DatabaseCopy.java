@@ -133,6 +133,10 @@ final class DatabaseCopy implements AutoCloseable {
                                     BUSY_PAUSES_MAX,
                                     PAGES_PER_STEP));
         }
+        // The driver reports only the errors of the file that it has read.
+        if (Sql.number(live, "PRAGMA auto_vacuum") == 0) {
+            throw new IOException("its compact copy could not be written back");
+        }
     }
 
     /** A vacuum sorts the schema by kinds, and drops a table of sequences that nothing uses. */

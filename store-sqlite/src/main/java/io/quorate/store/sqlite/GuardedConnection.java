@@ -8,6 +8,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -334,11 +335,12 @@ final class GuardedConnection implements AutoCloseable {
 
     private void requireAllowed(Object real, String method, Object[] arguments)
             throws SQLException {
+        if (cancelQuery != null && rejection != null) {
+            throw new SQLTimeoutException(rejection);
+        }
         if (isOver) {
             throw new SQLException(
-                    cancelQuery != null && rejection != null
-                            ? rejection
-                            : "a connection and its statements end with their command or query");
+                    "a connection and its statements end with their command or query");
         }
         if (failure != null || rejection != null) {
             throw new SQLException(
@@ -351,9 +353,9 @@ final class GuardedConnection implements AutoCloseable {
                 && arguments[0] instanceof String sql
                 && TAKING_SQL.contains(method)) {
             List<SqlText> statements = SqlRules.check(sql);
-            // The driver would keep a statement that it cannot close, and so never close the file.
+            // The driver throws the same, but keeps a statement, and then never closes the file.
             if (statements.isEmpty() && method.startsWith("prepare")) {
-                throw new SQLException("the SQL has no statement");
+                throw new SQLException("The prepared statement has been finalized");
             }
             onSql.accept(statements);
         }

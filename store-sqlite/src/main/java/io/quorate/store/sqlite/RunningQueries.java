@@ -1,11 +1,14 @@
 package io.quorate.store.sqlite;
 
 import java.lang.reflect.Method;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TimeZone;
@@ -98,7 +101,10 @@ final class RunningQueries {
 
         private volatile long deadlineNanos = System.nanoTime() + timeMax.toNanos();
 
-        /** When the timeout of the statement ends that was executed last, if it has one. */
+        /** When each statement's timeout ends. Guarded by the lock of {@link #guarded}. */
+        private final Map<Statement, Long> timeouts = new IdentityHashMap<>(1);
+
+        /** That of the statement that steps, if it has one. */
         private volatile OptionalLong timeoutNanos = OptionalLong.empty();
 
         private volatile boolean isStepping;
@@ -125,8 +131,12 @@ final class RunningQueries {
         public @Nullable Object call(Object real, Method method, Object[] arguments)
                 throws Throwable {
             if (real instanceof Statement statement && method.getName().startsWith("execute")) {
-                startTimeout(statement.getQueryTimeout());
-            } else if (!method.getName().equals("next")) {
+                startTimeout(statement);
+                timeoutNanos = timeoutOf(statement);
+            } else if (real instanceof ResultSet rows && method.getName().equals("next")) {
+                timeoutNanos =
+                        timeouts.isEmpty() ? OptionalLong.empty() : timeoutOf(rows.getStatement());
+            } else {
                 return next.call(real, method, arguments);
             }
             isStepping = true;
@@ -142,13 +152,19 @@ final class RunningQueries {
             }
         }
 
-        private void startTimeout(int seconds) {
+        private OptionalLong timeoutOf(Statement statement) {
+            Long end = timeouts.get(statement);
+            return end == null ? OptionalLong.empty() : OptionalLong.of(end);
+        }
+
+        private void startTimeout(Statement statement) throws SQLException {
+            int seconds = statement.getQueryTimeout();
             if (seconds == 0) {
-                timeoutNanos = OptionalLong.empty();
+                timeouts.remove(statement);
                 return;
             }
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-            timeoutNanos = OptionalLong.of(end);
+            timeouts.put(statement, end);
             deadlineNanos = end - deadlineNanos > 0 ? end : deadlineNanos;
         }
 
@@ -174,9 +190,7 @@ final class RunningQueries {
             if (endReason == null) {
                 endReason = reason;
                 // The query's own thread may be anywhere in the application's code.
-                Thread ending = new Thread(() -> release(reason), "quorate-query-end");
-                ending.setDaemon(true);
-                ending.start();
+                Thread.ofPlatform().daemon().name("quorate-query-end").start(() -> release(reason));
             }
         }
 

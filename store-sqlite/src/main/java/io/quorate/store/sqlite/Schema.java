@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -26,6 +27,9 @@ final class Schema {
 
     /** The tables that had the largest row ID when the command began. No command can add one. */
     private final Set<String> exhaustedTables = new HashSet<>();
+
+    /** The last words of the command's renamings, which may have moved one of those. */
+    private final Set<String> newNames = new HashSet<>();
 
     private boolean mayHaveDeferredKey;
     private boolean mayHaveAutoincrement;
@@ -62,6 +66,7 @@ final class Schema {
         List<String> candidates =
                 isStale ? Sql.texts(connection, TABLES_WITH_ROW_IDS) : List.copyOf(exhaustedTables);
         exhaustedTables.clear();
+        newNames.clear();
         for (String table : candidates) {
             String query =
                     "SELECT 1 FROM main."
@@ -76,7 +81,9 @@ final class Schema {
 
     /** Whether SQLite would pick a new row ID of this table by chance. */
     boolean isExhausted(String table) {
-        return exhaustedTables.contains(table);
+        return !exhaustedTables.isEmpty()
+                && (exhaustedTables.contains(table)
+                        || newNames.contains(table.toLowerCase(Locale.ROOT)));
     }
 
     /** Whether the command has prepared a statement that changes the schema. */
@@ -93,6 +100,9 @@ final class Schema {
     void onStatement(List<String> tokens) {
         if (tokens.contains("create") || tokens.contains("alter") || tokens.contains("drop")) {
             isStale = true;
+            if (tokens.contains("rename") && !exhaustedTables.isEmpty()) {
+                newNames.add(tokens.getLast());
+            }
             mayHaveDeferredKey |= tokens.contains("deferred");
             mayHaveAutoincrement |= tokens.contains("autoincrement");
             mayHaveVirtualTable |= tokens.contains("virtual");

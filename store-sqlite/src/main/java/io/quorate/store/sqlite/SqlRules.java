@@ -116,7 +116,7 @@ final class SqlRules {
             throw new SQLException(
                     "PRAGMA "
                             + pragma
-                            + " concerns one connection or file, and not the replicated data; set an option in SqliteStore.Setup, and read a value with another program");
+                            + " concerns one connection or file, and not the replicated data; use it in SqliteStore.Setup, or from another program");
         }
     }
 }

@@ -169,13 +169,16 @@ public final class SqliteStore implements TransactionalStore<Connection> {
                         Upgrade.idOf(migrations), pending.stream().map(Upgrade::encode).toList());
         if (pending.stream().noneMatch(Upgrade.Migrate.class::isInstance)) {
             migrated.complete(null);
+            // It may have failed for an earlier attempt.
+            migrated = CompletableFuture.completedFuture(null);
         }
     }
 
     /**
      * Completes when this replica's database has had all its migrations. That needs a running group
      * whose members have the same files, so wait for it only when a group begins, and not in a
-     * rolling upgrade. It fails with the {@link SQLException} of a migration that is rejected.
+     * rolling upgrade. It fails with the {@link SQLException} of a migration that SQLite rejects.
+     * Wait with a timeout, since a migration may also be too large for the log.
      */
     public CompletionStage<Void> migrated() {
         // On another thread, since the replica's own would wait for whatever depends on it.
@@ -234,6 +237,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
             throw failBatch(e, UncertainFailure::new);
         }
         if (rejection.isPresent()) {
+            upgradeRejection = writer.isUpgrading() ? rejection.get() : null;
             throw rejection.get();
         }
     }
@@ -293,11 +297,8 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     private void onUpgraded() throws SQLException {
         SQLException rejection = upgradeRejection;
         upgradeRejection = null;
-        if (rejection != null && !migrated.isDone()) {
-            CompletableFuture<Void> failed = migrated;
-            // The next leader tries again.
-            migrated = new CompletableFuture<>();
-            failed.completeExceptionally(rejection);
+        if (rejection != null) {
+            migrated.completeExceptionally(rejection);
         }
         findUpgrades();
     }

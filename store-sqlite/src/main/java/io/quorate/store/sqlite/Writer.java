@@ -174,10 +174,10 @@ final class Writer implements AutoCloseable {
         try {
             // SQLite ignores this pragma within a transaction. The commit stores nothing new.
             Sql.run(connection, "COMMIT; PRAGMA foreign_keys = OFF; BEGIN; SAVEPOINT " + COMMAND);
-            if (upgrade instanceof Upgrade.Migrate order) {
-                new MigrationRun(order, connection, running.connection()).run(enforcesKeys);
-            } else {
-                Rules.makeCurrent(connection, ((Upgrade.ToCurrentRules) upgrade).zone());
+            switch (upgrade) {
+                case Upgrade.Migrate order ->
+                        new MigrationRun(order, connection, running.connection()).run(enforcesKeys);
+                case Upgrade.ToCurrentRules(String zone) -> Rules.makeCurrent(connection, zone);
             }
         } catch (SQLException e) {
             running.classify(e);
@@ -244,7 +244,11 @@ final class Writer implements AutoCloseable {
         }
         position = next;
         batchBegan = OptionalLong.empty();
-        limitPages(pagesMax);
+        if (pagesMax < PAGES_UNLIMITED) {
+            limitPages(pagesMax);
+            // The pragma has begun to read, and the writer must hold no state between batches.
+            connection.commit();
+        }
     }
 
     private void limitPages(long pages) throws SQLException {

@@ -138,7 +138,8 @@ class LimitsTest {
         if (isExisting) {
             Script.plain(file(), TABLES);
         }
-        try (Script script = open(Duration.ofHours(1))) {
+        SqliteStore.Setup limit = db -> Sql.texts(db, "PRAGMA max_page_count = 100000");
+        try (Script script = Script.upgraded(SqliteStore.open(file(), limit))) {
             if (!isExisting) {
                 script.run(TABLES.split(";", -1));
             }

@@ -123,6 +123,8 @@ class MigrationsTest {
             assertThat(script.upgrade()).contains(reason);
 
             assertThatThrownBy(migrated::get).hasMessageContaining(reason);
+            assertThatThrownBy(store.migrated().toCompletableFuture()::get)
+                    .hasMessageContaining(reason);
             assertThat(script.ask(HISTORY)).isEqualTo("1");
             assertThat(
                             script.ask(

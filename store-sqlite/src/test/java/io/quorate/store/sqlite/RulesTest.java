@@ -146,6 +146,11 @@ class RulesTest {
                                 + ")")) {
             assertThat(script.run("INSERT INTO plans DEFAULT VALUES"))
                     .contains("in plans would make later ones differ");
+            assertThat(
+                            script.run(
+                                    "ALTER TABLE plans RENAME TO Old",
+                                    "INSERT INTO old DEFAULT VALUES"))
+                    .contains("in Old would");
             assertThat(script.run("UPDATE plans SET id = 5")).isEmpty();
             assertThat(script.run("INSERT INTO plans DEFAULT VALUES RETURNING id")).isEqualTo("6");
         }
