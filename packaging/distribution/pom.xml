@@ -85,17 +85,20 @@
 
   <profiles>
     <profile>
-      <!-- The second archive, which needs no Java. -Druntime.skip saves the time of its training. -->
+      <!-- The second archive, which needs no Java. Its training takes a minute or two, so only
+        -Dcommand makes it, unless -Druntime.skip is given too. -->
       <id>runtime</id>
       <activation>
-        <jdk>[25,)</jdk>
         <os>
           <family>unix</family>
         </os>
         <property>
-          <name>!runtime.skip</name>
+          <name>command</name>
         </property>
       </activation>
+      <properties>
+        <runtime.skip>false</runtime.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -110,6 +113,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
+                  <skip>${runtime.skip}</skip>
                   <executable>${project.basedir}/src/assembly/archive-with-runtime</executable>
                   <arguments>
                     <argument>${project.build.directory}/quorate-${project.version}.tar.gz</argument>

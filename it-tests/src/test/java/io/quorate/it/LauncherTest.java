@@ -2,6 +2,7 @@ package io.quorate.it;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -218,9 +219,9 @@ class LauncherTest {
     @MethodSource("shells")
     void theClassArchiveIsUsedOnlyByTheJavaThatMadeIt(String shell)
             throws IOException, InterruptedException {
-        assertThat(optionsOf(shell, "17.0.15", "17.0.15")).contains("SharedArchiveFile");
-        assertThat(optionsOf(shell, "17.0.16", "17.0.15")).doesNotContain("SharedArchiveFile");
-        assertThat(optionsOf(shell, "25", "17.0.15")).doesNotContain("SharedArchiveFile");
+        assertThat(optionsOf(shell, "25.0.3", "25.0.3")).contains("SharedArchiveFile");
+        assertThat(optionsOf(shell, "25.0.4", "25.0.3")).doesNotContain("SharedArchiveFile");
+        assertThat(optionsOf(shell, "26", "25.0.3")).doesNotContain("SharedArchiveFile");
     }
 
     /** Installs the launcher with two jars and a Java 25, and prepares it with a fake training. */
@@ -398,14 +399,17 @@ class LauncherTest {
     void javaDoesNotCommentOnTheClassArchive() throws IOException, InterruptedException {
         assertThat(optionsOf("sh", "25", "25"))
                 .contains("<-Xlog:all=error,cds*=off,aot*=off:stderr>");
-        // An older Java refuses to start with a tag that it does not know.
-        assertThat(optionsOf("sh", "21", "21")).contains("<-Xlog:all=error,cds*=off:stderr>");
     }
 
     @Test
     void clientsGetNativeAccessWhereJavaWouldWarn() throws IOException, InterruptedException {
         assertThat(optionsOf("sh", "25.0.3", "25.0.3")).contains("--enable-native-access");
-        assertThat(optionsOf("sh", "21.0.10", "21.0.10")).doesNotContain("--enable-native-access");
+    }
+
+    @Test
+    void anOlderJavaIsRefusedWithTheRemedy() {
+        assertThatThrownBy(() -> optionsOf("sh", "21.0.10", "21.0.10"))
+                .hasMessageContaining("is Java 21; install Java 25 or newer, or set JAVA_HOME");
     }
 
     @Test

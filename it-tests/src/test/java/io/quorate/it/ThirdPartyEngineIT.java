@@ -77,7 +77,7 @@ class ThirdPartyEngineIT {
                         null,
                         "-proc:none",
                         "--release",
-                        "17",
+                        "25",
                         "-cp",
                         Quorate.root().resolve("consensus-api/target/classes").toString(),
                         "-d",

@@ -1,7 +1,6 @@
 package io.quorate.backup.s3;
 
 import io.quorate.api.PemFiles;
-import io.quorate.api.support.FutureFailure;
 import io.quorate.api.support.ThreadSet;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -15,12 +14,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
@@ -59,31 +55,8 @@ final class JdkHttpClient implements SdkHttpClient {
                         .executor(workers)
                         .connectTimeout(timeout);
         caFile.map(JdkHttpClient::trusting).ifPresent(builder::sslContext);
-        this.client = build(builder);
+        this.client = builder.build();
         this.timeout = timeout;
-    }
-
-    /**
-     * Java 17 cannot close its client, but an interrupt ends the client's own thread. That thread
-     * joins the group of the one that builds the client, and so can be found.
-     */
-    private HttpClient build(HttpClient.Builder builder) {
-        ThreadGroup group = new ThreadGroup("HttpClient");
-        HttpClient built;
-        try {
-            built =
-                    CompletableFuture.supplyAsync(
-                                    builder::build,
-                                    task ->
-                                            threads.add(new Thread(group, task, "HttpClient-start"))
-                                                    .start())
-                            .join();
-        } catch (CompletionException e) {
-            throw FutureFailure.unchecked(e);
-        }
-        Thread[] started = new Thread[group.activeCount() + 1];
-        Arrays.stream(started, 0, group.enumerate(started)).forEach(threads::add);
-        return built;
     }
 
     private static SSLContext trusting(Path caFile) {
@@ -200,6 +173,8 @@ final class JdkHttpClient implements SdkHttpClient {
 
     @Override
     public void close() {
+        client.shutdownNow();
+        client.close();
         threads.interrupt();
         threads.stop(Duration.ofSeconds(1), workers);
     }

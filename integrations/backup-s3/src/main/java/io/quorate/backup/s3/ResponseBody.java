@@ -10,10 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The body of a response, as a stream for one reader. The JDK's own stream has no timeout, and in
- * Java 17 ignores interrupts.
- */
+/** The body of a response, as a stream for one reader. The JDK's own stream has no timeout. */
 final class ResponseBody extends InputStream implements Flow.Subscriber<List<ByteBuffer>> {
     private final Deadline deadline;
     private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();

@@ -39,9 +39,9 @@ import java.util.function.Supplier;
  * <p>Each replica has its own clocks, which are decades apart: {@code System.currentTimeMillis} and
  * {@code nanoTime}, and all of {@code java.time}, {@code Date} and {@code Calendar}. It also has
  * its own order of {@code Set.of} and {@code Map.of}. For that, the check loads an agent into the
- * JVM, of which Java 21 and later warn unless {@code -XX:+EnableDynamicAgentLoading} is set. Other
- * threads and the rest of the test keep the real time. In half of the simulations, the group's time
- * leaps ahead, so that timers of up to ten years fire.
+ * JVM, of which Java warns unless {@code -XX:+EnableDynamicAgentLoading} is set. Other threads and
+ * the rest of the test keep the real time. In half of the simulations, the group's time leaps
+ * ahead, so that timers of up to ten years fire.
  *
  * <p>The check sees only what the drawn commands bring about. It does not find:
  *

@@ -60,7 +60,7 @@ final class SeedsExtension
 
     private static Seeds seedsOf(ExtensionContext context) {
         return context.getStore(ExtensionContext.Namespace.create(context.getUniqueId()))
-                .getOrComputeIfAbsent(
+                .computeIfAbsent(
                         Seeds.class,
                         key -> new Seeds(context.getConfigurationParameter(Seeds.SEED).orElse("")),
                         Seeds.class);
