@@ -804,7 +804,7 @@
           <version>3.7.0</version>
           <configuration>
             <!-- It does not look at -DskipTests by itself. -->
-            <skipTests>${skipTests}</skipTests>
+            <skip>${skipTests}</skip>
             <forkCount>${test.forks}</forkCount>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
@@ -900,9 +900,12 @@
       <id>lint</id>
       <properties>
         <lint.strict>-Werror</lint.strict>
+        <!-- The first two ask for Guava's types and Error Prone's annotations. The third would move
+          long messages into the code that chooses among them. -->
+        <errorprone.unwanted>-Xep:MixedMutabilityReturnType:OFF -Xep:AnnotateFormatMethod:OFF -Xep:InlineFormatString:OFF</errorprone.unwanted>
         <!-- InvalidBlockTag would refuse the standard tags @hidden and @serial. -->
-        <errorprone.main>-Xplugin:ErrorProne -XepExcludedPaths:.*/(target/generated-|src/generated/).* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:InvalidBlockTag:OFF -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NonApiType:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</errorprone.main>
-        <errorprone.test>-Xplugin:ErrorProne -XepExcludedPaths:.*/(target/generated-|src/generated/).* -Xep:NullAway:OFF -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NonApiType:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</errorprone.test>
+        <errorprone.main>-Xplugin:ErrorProne -XepExcludedPaths:.*/(target/generated-|src/generated/).* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:InvalidBlockTag:OFF -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NonApiType:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:StatementSwitchToExpressionSwitch:OFF ${errorprone.unwanted}</errorprone.main>
+        <errorprone.test>-Xplugin:ErrorProne -XepExcludedPaths:.*/(target/generated-|src/generated/).* -Xep:NullAway:OFF -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NonApiType:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:StatementSwitchToExpressionSwitch:OFF ${errorprone.unwanted} -Xep:ExposedPrivateType:OFF</errorprone.test>
       </properties>
       <build>
         <pluginManagement>
@@ -967,6 +970,10 @@
                         <exclude>org.mockito</exclude>
                         <exclude>io.grpc:grpc-netty-shaded</exclude>
                       </excludes>
+                      <includes>
+                        <!-- Spring needs it, in the tests of store-sqlite. -->
+                        <include>commons-logging:commons-logging:*:jar:test</include>
+                      </includes>
                     </bannedDependencies>
                   </rules>
                 </configuration>

@@ -63,6 +63,7 @@
 
   <properties>
     <test.forks>1</test.forks>
+    <lint.generated>,-dangling-doc-comments</lint.generated>
     <!-- What Thrift's compiler writes is kept here; ./generate writes it again. -->
     <generated.sources>${project.basedir}/src/generated/thrift</generated.sources>
   </properties>

@@ -54,6 +54,7 @@ class RaftCodecTest {
 
     /** Nodes of other releases read these very bytes. */
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void theBytesOfEveryMessageStayAsTheyAre() {
         List<String> bytes =
                 MESSAGES.stream()

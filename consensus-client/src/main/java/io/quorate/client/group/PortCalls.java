@@ -38,6 +38,7 @@ final class PortCalls implements Client<PortNode> {
     private final Duration timeout;
     private final Retries retries;
 
+    @SuppressWarnings("UndefinedEquals")
     private final Set<CompletableFuture<Void>> pauses = new LinkedHashSet<>();
 
     private boolean isClosed;

@@ -131,6 +131,7 @@ final class FileDiskFile implements DiskFile {
      * Reopens the read channel, unless another thread already has. The path must still name this
      * file, so a thread that reads one that others replace must not be interrupted.
      */
+    @SuppressWarnings("ReferenceEquality")
     private synchronized void reopen(FileChannel seenClosed) throws IOException {
         if (closed) {
             throw new ClosedChannelException();

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OpenResults {
 
+    @SuppressWarnings("UndefinedEquals")
     private final Set<CompletableFuture<?>> open = new LinkedHashSet<>();
     private @Nullable ConsensusError failure;
 

@@ -252,6 +252,7 @@ class KvScanTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void nodeThatDoesNotKnowTheVersionYetIsAskedAgain() throws Exception {
         try (ScriptedNode node = ScriptedNode.scanned("node:1", this::held);
                 Calls calls = calls(LONG, node);

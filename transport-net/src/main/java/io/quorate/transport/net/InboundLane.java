@@ -29,6 +29,7 @@ public final class InboundLane {
      * tells whether {@code flow} is still the newest connection, and must call it before delivering
      * each envelope.
      */
+    @SuppressWarnings("ReferenceEquality")
     public synchronized void deliver(Inflow flow, Consumer<BooleanSupplier> delivery) {
         delivery.accept(() -> flow == newest.get());
     }

@@ -109,6 +109,7 @@ public final class Outbox<M> {
     /**
      * Sends a message of the core. A message that goes to several peers in a row is encoded once.
      */
+    @SuppressWarnings("ReferenceEquality")
     private void send(Outgoing<M> outgoing) {
         if (!handshake.maySendTo(outgoing.to())) {
             withheld.put(outgoing.to(), outgoing);

@@ -134,6 +134,7 @@ public final class Mailbox<T> {
         return true;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void lingerEnded(List<T> group) {
         synchronized (this) {
             if (group != lingering) {

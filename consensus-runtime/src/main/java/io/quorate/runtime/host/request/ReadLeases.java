@@ -39,6 +39,7 @@ final class ReadLeases {
      *
      * @param tick the tick at which the lease started; 0 is the start of the core
      */
+    @SuppressWarnings("ReferenceEquality")
     BooleanSupplier since(long tick, long nanos) {
         if (tick < 0 || tick >= ticks || ticks - tick > tickNanos.length) {
             return () -> false;

@@ -267,6 +267,7 @@ public final class Client {
     }
 
     /** Lets the pipeline go on once something has happened that a {@link Job#polling} waits for. */
+    @SuppressWarnings("ReferenceEquality")
     void advanceAfter(CompletableFuture<?> event) {
         if (!event.isDone() && event != awaited) {
             awaited = event;

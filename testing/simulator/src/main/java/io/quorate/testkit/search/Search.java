@@ -304,6 +304,7 @@ public final class Search<M, V> {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void explore(int[] state, int path, Step step) {
         transitions++;
         try {

@@ -43,6 +43,7 @@ public abstract class ComputerProcess {
      *
      * @param boot a number that no other process of the machine has
      */
+    @SuppressWarnings("this-escape")
     protected ComputerProcess(Fleet fleet, Computer computer, int boot, List<Member> peers) {
         this(computer, fleet.network(), computer.random.split(boot), peers);
     }

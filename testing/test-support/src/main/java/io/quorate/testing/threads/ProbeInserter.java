@@ -70,6 +70,7 @@ final class ProbeInserter implements ClassFileTransformer {
         return writer.toByteArray();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static boolean seesProbes(ClassLoader loader) {
         return loader != null
                 && (loader == Probes.class.getClassLoader() || seesProbes(loader.getParent()));

@@ -107,6 +107,7 @@ final class ThreadRules {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     void takes(HeldLock lock, boolean waitsForIt) {
         ThreadState state = states.get();
         List<HeldLock> held = state.held();
@@ -129,6 +130,7 @@ final class ThreadRules {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     void releases(Object lock) {
         List<HeldLock> locks = states.get().locks;
         for (int i = locks.size() - 1; i >= 0; i--) {

@@ -45,6 +45,7 @@ public abstract class TlsTck {
     @TempDir Path directory;
 
     /** Creates the transports of a test, and closes them after it. */
+    @SuppressWarnings("this-escape")
     protected final TransportRig rig = new TransportRig(provider());
 
     /** The envelopes that node 2 received. */
