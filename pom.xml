@@ -901,8 +901,9 @@
       <properties>
         <lint.strict>-Werror</lint.strict>
         <!-- The first two ask for Guava's types and Error Prone's annotations. The third would move
-          long messages into the code that chooses among them. -->
-        <errorprone.unwanted>-Xep:MixedMutabilityReturnType:OFF -Xep:AnnotateFormatMethod:OFF -Xep:InlineFormatString:OFF</errorprone.unwanted>
+          long messages into the code that chooses among them. The fourth ignores that a switch
+          throws for null, which is Lua's nil. -->
+        <errorprone.unwanted>-Xep:MixedMutabilityReturnType:OFF -Xep:AnnotateFormatMethod:OFF -Xep:InlineFormatString:OFF -Xep:IfChainToSwitch:OFF</errorprone.unwanted>
         <!-- InvalidBlockTag would refuse the standard tags @hidden and @serial. -->
         <errorprone.main>-Xplugin:ErrorProne -XepExcludedPaths:.*/(target/generated-|src/generated/).* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:InvalidBlockTag:OFF -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NonApiType:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:StatementSwitchToExpressionSwitch:OFF ${errorprone.unwanted}</errorprone.main>
         <errorprone.test>-Xplugin:ErrorProne -XepExcludedPaths:.*/(target/generated-|src/generated/).* -Xep:NullAway:OFF -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NonApiType:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:StatementSwitchToExpressionSwitch:OFF ${errorprone.unwanted} -Xep:ExposedPrivateType:OFF</errorprone.test>

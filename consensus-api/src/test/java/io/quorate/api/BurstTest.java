@@ -82,7 +82,7 @@ class BurstTest {
                     Burst.wake(log);
                     done.add("group");
                 };
-        Burst.run(() -> IntStream.range(0, groups).forEach(unused -> Burst.atEndInPass(group)));
+        Burst.run(() -> IntStream.range(0, groups).forEach(_ -> Burst.atEndInPass(group)));
     }
 
     @Test

@@ -39,7 +39,7 @@ record MeterFactory(MeterRegistry registry, String prefix, Tags tags) {
     Meter counter(String name, String description, DoubleSupplier value) {
         // A counter holds only a weak reference to the object that it samples. So let it sample
         // the registry, which outlives it, instead of the supplier.
-        return FunctionCounter.builder(prefix + name, registry, unused -> value.getAsDouble())
+        return FunctionCounter.builder(prefix + name, registry, _ -> value.getAsDouble())
                 .description(description)
                 .tags(tags)
                 .register(registry);

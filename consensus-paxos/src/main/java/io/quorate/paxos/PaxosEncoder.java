@@ -50,73 +50,81 @@ final class PaxosEncoder {
 
     static PaxosEnvelope envelope(PaxosMessage message) {
         PaxosEnvelope.Builder envelope = PaxosEnvelope.newBuilder();
-        if (message instanceof Accepted accepted) {
-            envelope.setAccepted(encodeAccepted(accepted));
-        } else if (message instanceof Promise promise) {
-            envelope.setPromise(encodePromise(promise));
-        } else if (message instanceof Values values) {
-            ValuesBody.Builder body = ValuesBody.newBuilder().setBallot(values.ballot());
-            values.items().forEach(item -> body.addItems(encodeItem(item)));
-            envelope.setValues(body);
-        } else if (message instanceof Learned learned) {
-            LearnedBody.Builder body = LearnedBody.newBuilder().setDecided(learned.decided());
-            learned.items().forEach(item -> body.addItems(encodeItem(item)));
-            envelope.setLearned(body);
-        } else {
-            encodeSmall(message, envelope);
+        switch (message) {
+            case Accepted accepted -> envelope.setAccepted(encodeAccepted(accepted));
+            case Promise promise -> envelope.setPromise(encodePromise(promise));
+            case Values values -> {
+                ValuesBody.Builder body = ValuesBody.newBuilder().setBallot(values.ballot());
+                values.items().forEach(item -> body.addItems(encodeItem(item)));
+                envelope.setValues(body);
+            }
+            case Learned learned -> {
+                LearnedBody.Builder body = LearnedBody.newBuilder().setDecided(learned.decided());
+                learned.items().forEach(item -> body.addItems(encodeItem(item)));
+                envelope.setLearned(body);
+            }
+            default -> encodeSmall(message, envelope);
         }
         return envelope.build();
     }
 
     private static void encodeSmall(PaxosMessage message, PaxosEnvelope.Builder envelope) {
-        if (message instanceof Probe probe) {
-            envelope.setProbe(ProbeBody.newBuilder().setBallot(probe.ballot()).setEra(probe.era()));
-        } else if (message instanceof ProbeReply reply) {
-            envelope.setProbeReply(
-                    ProbeReplyBody.newBuilder()
-                            .setBallot(reply.ballot())
-                            .setGranted(reply.granted())
-                            .setPromised(reply.promised())
-                            .setDecided(reply.decided()));
-        } else if (message instanceof Prepare prepare) {
-            envelope.setPrepare(
-                    PrepareBody.newBuilder()
-                            .setBallot(prepare.ballot())
-                            .setFrom(prepare.from())
-                            .setReleased(prepare.released()));
-        } else if (message instanceof Nack nack) {
-            envelope.setNack(
-                    NackBody.newBuilder().setBallot(nack.ballot()).setPromised(nack.promised()));
-        } else if (message instanceof Fetch fetch) {
-            FetchBody.Builder body = FetchBody.newBuilder().setBallot(fetch.ballot());
-            for (Wanted wanted : fetch.wanted()) {
-                body.addWanted(
-                        ReportBody.newBuilder().setSlot(wanted.slot()).setBallot(wanted.ballot()));
+        switch (message) {
+            case Probe probe ->
+                    envelope.setProbe(
+                            ProbeBody.newBuilder().setBallot(probe.ballot()).setEra(probe.era()));
+            case ProbeReply reply ->
+                    envelope.setProbeReply(
+                            ProbeReplyBody.newBuilder()
+                                    .setBallot(reply.ballot())
+                                    .setGranted(reply.granted())
+                                    .setPromised(reply.promised())
+                                    .setDecided(reply.decided()));
+            case Prepare prepare ->
+                    envelope.setPrepare(
+                            PrepareBody.newBuilder()
+                                    .setBallot(prepare.ballot())
+                                    .setFrom(prepare.from())
+                                    .setReleased(prepare.released()));
+            case Nack nack ->
+                    envelope.setNack(
+                            NackBody.newBuilder()
+                                    .setBallot(nack.ballot())
+                                    .setPromised(nack.promised()));
+            case Fetch fetch -> {
+                FetchBody.Builder body = FetchBody.newBuilder().setBallot(fetch.ballot());
+                for (Wanted wanted : fetch.wanted()) {
+                    body.addWanted(
+                            ReportBody.newBuilder()
+                                    .setSlot(wanted.slot())
+                                    .setBallot(wanted.ballot()));
+                }
+                envelope.setFetch(body);
             }
-            envelope.setFetch(body);
-        } else if (message instanceof Learn learn) {
-            envelope.setLearn(LearnBody.newBuilder().setFirst(learn.first()).setLast(learn.last()));
-        } else if (message instanceof SnapshotNote note) {
-            envelope.setSnapshotNote(SnapshotNoteBody.newBuilder().setDecided(note.decided()));
-        } else if (message instanceof LeadNow transfer) {
-            envelope.setLeadNow(
-                    LeadNowBody.newBuilder()
-                            .setBallot(transfer.ballot())
-                            .setRequested(transfer.requested()));
-        } else if (message instanceof PriorityQuery query) {
-            envelope.setPriorityQuery(priority(query.ballot(), query.priority()));
-        } else if (message instanceof PriorityReply reply) {
-            envelope.setPriorityReply(priority(reply.ballot(), reply.priority()));
-        } else if (message instanceof ReadIndex request) {
-            envelope.setReadIndex(read(request.bootId(), request.id()));
-        } else if (message instanceof ReadIndexReply reply) {
-            envelope.setReadIndexReply(readReply(reply.bootId(), reply.id(), reply.position()));
-        } else if (message instanceof QuorumRead request) {
-            envelope.setQuorumRead(read(request.bootId(), request.id()));
-        } else if (message instanceof QuorumReadReply reply) {
-            envelope.setQuorumReadReply(readReply(reply.bootId(), reply.id(), reply.newest()));
-        } else {
-            throw new IllegalStateException("a message without an encoding: " + message);
+            case Learn learn ->
+                    envelope.setLearn(
+                            LearnBody.newBuilder().setFirst(learn.first()).setLast(learn.last()));
+            case SnapshotNote note ->
+                    envelope.setSnapshotNote(
+                            SnapshotNoteBody.newBuilder().setDecided(note.decided()));
+            case LeadNow transfer ->
+                    envelope.setLeadNow(
+                            LeadNowBody.newBuilder()
+                                    .setBallot(transfer.ballot())
+                                    .setRequested(transfer.requested()));
+            case PriorityQuery query ->
+                    envelope.setPriorityQuery(priority(query.ballot(), query.priority()));
+            case PriorityReply reply ->
+                    envelope.setPriorityReply(priority(reply.ballot(), reply.priority()));
+            case ReadIndex request -> envelope.setReadIndex(read(request.bootId(), request.id()));
+            case ReadIndexReply reply ->
+                    envelope.setReadIndexReply(
+                            readReply(reply.bootId(), reply.id(), reply.position()));
+            case QuorumRead request -> envelope.setQuorumRead(read(request.bootId(), request.id()));
+            case QuorumReadReply reply ->
+                    envelope.setQuorumReadReply(
+                            readReply(reply.bootId(), reply.id(), reply.newest()));
+            default -> throw new IllegalStateException("a message without an encoding: " + message);
         }
     }
 

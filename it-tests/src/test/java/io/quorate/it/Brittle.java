@@ -89,20 +89,20 @@ enum Brittle {
     }
 
     State open(Path folder, Code code) throws IOException {
-        switch (this) {
+        return switch (this) {
             case SQLITE -> {
                 InSqlite state = new InSqlite(folder, code);
-                return new State(state, () -> state.query(InSqlite::list));
+                yield new State(state, () -> state.query(InSqlite::list));
             }
             case ROCKSDB -> {
                 InRocks state = new InRocks(folder, code);
-                return new State(state, () -> state.query(InRocks::list));
+                yield new State(state, () -> state.query(InRocks::list));
             }
             default -> {
                 InMemory state = new InMemory(this == MEMORY ? 1 : 0, code);
-                return new State(state, () -> List.copyOf(state.list));
+                yield new State(state, () -> List.copyOf(state.list));
             }
-        }
+        };
     }
 
     /** It fails only when the command is applied, since {@code submit} would refuse it. */

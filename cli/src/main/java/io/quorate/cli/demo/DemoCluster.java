@@ -108,7 +108,7 @@ final class DemoCluster implements AutoCloseable {
     Optional<NodeId> leader() {
         return running.entrySet().stream()
                 .filter(entry -> status(entry.getValue()).leading())
-                .max(Comparator.comparing(entry -> status(entry.getValue()).epoch()))
+                .max(Comparator.comparingLong(entry -> status(entry.getValue()).epoch()))
                 .map(Map.Entry::getKey);
     }
 

@@ -26,16 +26,17 @@ public final class MockCodec implements MessageCodec<MockMessage> {
     @Override
     public Bytes encode(MockMessage message) {
         ByteBuffer out;
-        if (message instanceof VoteRequest request) {
-            out = begin(VOTE_REQUEST, message, 2 * Long.BYTES);
-            out.putLong(request.lastPosition()).putLong(request.lastEpoch());
-        } else if (message instanceof VoteReply reply) {
-            out = begin(VOTE_REPLY, message, 1).put(flag(reply.granted()));
-        } else if (message instanceof AppendReply reply) {
-            out = begin(APPEND_REPLY, message, 1 + 2 * Long.BYTES);
-            out.put(flag(reply.accepted())).putLong(reply.position()).putLong(reply.round());
-        } else {
-            out = encodeAppend((Append) message);
+        switch (message) {
+            case VoteRequest request -> {
+                out = begin(VOTE_REQUEST, message, 2 * Long.BYTES);
+                out.putLong(request.lastPosition()).putLong(request.lastEpoch());
+            }
+            case VoteReply reply -> out = begin(VOTE_REPLY, message, 1).put(flag(reply.granted()));
+            case AppendReply reply -> {
+                out = begin(APPEND_REPLY, message, 1 + 2 * Long.BYTES);
+                out.put(flag(reply.accepted())).putLong(reply.position()).putLong(reply.round());
+            }
+            default -> out = encodeAppend((Append) message);
         }
         return Bytes.wrap(out.array(), out.arrayOffset(), out.position());
     }

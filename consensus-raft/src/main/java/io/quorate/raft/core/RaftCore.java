@@ -203,15 +203,15 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
 
     @Override
     public void onReadRequested(long id, ReadMode mode, Effects<RaftMessage> effects) {
-        if (mode instanceof ReadMode.Stale stale) {
-            readStale(id, stale.bound(), effects);
-        } else if (mode instanceof ReadMode.Quorum) {
-            effects.refuse(id, new ConsensusError.Unsupported("raft", Capability.QUORUM_READ));
-        } else if (mode instanceof ReadMode.Lease
-                && node.config().elections().leasePercent() == 0) {
-            effects.refuse(id, new ConsensusError.Unsupported("raft", Capability.LEASE_READ));
-        } else {
-            node.role().onReadRequested(id, mode, effects);
+        switch (mode) {
+            case ReadMode.Stale stale -> readStale(id, stale.bound(), effects);
+            case ReadMode.Quorum _ ->
+                    effects.refuse(
+                            id, new ConsensusError.Unsupported("raft", Capability.QUORUM_READ));
+            case ReadMode.Lease _ when node.config().elections().leasePercent() == 0 ->
+                    effects.refuse(
+                            id, new ConsensusError.Unsupported("raft", Capability.LEASE_READ));
+            default -> node.role().onReadRequested(id, mode, effects);
         }
     }
 

@@ -175,7 +175,7 @@ public final class ForwardLink {
     void send(Channel channel, NodeId to, Kind kind, Run run) {
         Destination destination = new Destination(to, kind, channel);
         synchronized (unsent) {
-            unsent.computeIfAbsent(destination, unused -> new ArrayList<>()).add(run);
+            unsent.computeIfAbsent(destination, _ -> new ArrayList<>()).add(run);
         }
         if (!Burst.atEndInPass(() -> flush(destination))) {
             flush(destination);

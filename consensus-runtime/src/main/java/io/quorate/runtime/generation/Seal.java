@@ -78,24 +78,28 @@ sealed interface Seal {
     default Bytes encode() {
         return MARK.concat(
                 Fields.write(out -> {
-                    if (this instanceof Close close) {
-                        out.writeByte(1);
-                        out.writeUTF(close.engine);
-                        Fields.settings(out, close.settings);
-                        Fields.nodes(out, close.asked);
-                    } else if (this instanceof Open open) {
-                        out.writeByte(2);
-                        write(out, open);
-                    } else if (this instanceof Resume resume) {
-                        out.writeByte(5);
-                        write(out, resume.open);
-                        out.writeLong(resume.start);
-                    } else if (this instanceof Reopen reopen) {
-                        out.writeByte(3);
-                        out.writeLong(reopen.closedAt);
-                        out.writeUTF(reopen.reason);
-                    } else {
-                        out.writeByte(4);
+                    switch (this) {
+                        case Close close -> {
+                            out.writeByte(1);
+                            out.writeUTF(close.engine);
+                            Fields.settings(out, close.settings);
+                            Fields.nodes(out, close.asked);
+                        }
+                        case Open open -> {
+                            out.writeByte(2);
+                            write(out, open);
+                        }
+                        case Resume resume -> {
+                            out.writeByte(5);
+                            write(out, resume.open);
+                            out.writeLong(resume.start);
+                        }
+                        case Reopen reopen -> {
+                            out.writeByte(3);
+                            out.writeLong(reopen.closedAt);
+                            out.writeUTF(reopen.reason);
+                        }
+                        default -> out.writeByte(4);
                     }
                 }));
     }

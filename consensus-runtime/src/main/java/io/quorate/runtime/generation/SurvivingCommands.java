@@ -82,8 +82,7 @@ final class SurvivingCommands implements AutoCloseable {
             outlines.add(Bytes.wrap(format.outline(record).toByteArray()));
         });
         lsns.forEach((key, lsn) ->
-                copies.computeIfAbsent(key, unused -> new ArrayList<>())
-                        .add(new Location(log, lsn)));
+                copies.computeIfAbsent(key, _ -> new ArrayList<>()).add(new Location(log, lsn)));
         LogFormat.Entries entries = format.entries(outlines, snapshot);
         logs.add(
                 new Contents(

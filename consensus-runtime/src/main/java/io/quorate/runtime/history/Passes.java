@@ -43,7 +43,7 @@ final class Passes {
     void refuse(NodeId peer, UUID presented) {
         passes.computeIfPresent(
                 peer,
-                (unused, pass) ->
+                (_, pass) ->
                         presented.equals(pass.presented)
                                 ? null
                                 : new Pass(pass.presented, pass.isFull, false));

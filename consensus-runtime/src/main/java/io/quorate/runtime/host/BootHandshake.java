@@ -140,21 +140,21 @@ final class BootHandshake implements PeerGate {
      */
     @Override
     public Runnable read(NodeId from, int kind, Bytes payload, @Nullable UUID presented) {
-        switch (kind) {
+        return switch (kind) {
             case HostMessages.INTRODUCTION -> {
                 Introduction introduction = HostMessages.readIntroduction(payload);
-                return () -> onIntroduction(from, introduction);
+                yield () -> onIntroduction(from, introduction);
             }
             case HostMessages.INTRODUCTION_ACK -> {
                 IntroductionAck ack = HostMessages.readAck(payload);
-                return () -> onAck(from, ack, presented);
+                yield () -> onAck(from, ack, presented);
             }
             case HostMessages.DATA_LOST -> {
                 Introduction introduction = HostMessages.readIntroduction(payload);
-                return () -> onDataLost(from, introduction);
+                yield () -> onDataLost(from, introduction);
             }
             default -> throw new IllegalArgumentException("kind " + kind);
-        }
+        };
     }
 
     // ---- this node ----

@@ -25,29 +25,36 @@ final class ErrorCodec {
     private ErrorCodec() {}
 
     static void write(ConsensusError error, DataOutputStream out) throws IOException {
-        if (error instanceof ConsensusError.NotLeader refusal) {
-            out.writeByte(NOT_LEADER);
-            Fields.members(out, refusal.leader().stream().toList());
-        } else if (error instanceof ConsensusError.Closed) {
-            // To the caller, this would mean that its own replica is closed.
-            write(new ConsensusError.NotLeader(Optional.empty()), out);
-        } else if (error instanceof ConsensusError.StaleMembership stale) {
-            out.writeByte(STALE_MEMBERSHIP);
-            out.writeLong(stale.expectedVersion());
-            out.writeLong(stale.actualVersion());
-        } else if (error instanceof ConsensusError.Timeout timeout) {
-            out.writeByte(TIMEOUT);
-            out.writeLong(timeout.after().toMillis());
-        } else if (error instanceof ConsensusError.LeadershipLost lost) {
-            out.writeByte(LEADERSHIP_LOST);
-            Fields.bytes(out, Bytes.utf8(lost.reason()));
-        } else if (error instanceof ConsensusError.Overloaded full) {
-            out.writeByte(OVERLOADED);
-            out.writeUTF(full.resource());
-            out.writeLong(full.limit());
-        } else {
-            out.writeByte(OTHER);
-            Fields.bytes(out, Bytes.utf8(error.message()));
+        switch (error) {
+            case ConsensusError.NotLeader refusal -> {
+                out.writeByte(NOT_LEADER);
+                Fields.members(out, refusal.leader().stream().toList());
+            }
+            case ConsensusError.Closed _ ->
+                    // To the caller, this would mean that its own replica is closed.
+                    write(new ConsensusError.NotLeader(Optional.empty()), out);
+            case ConsensusError.StaleMembership stale -> {
+                out.writeByte(STALE_MEMBERSHIP);
+                out.writeLong(stale.expectedVersion());
+                out.writeLong(stale.actualVersion());
+            }
+            case ConsensusError.Timeout timeout -> {
+                out.writeByte(TIMEOUT);
+                out.writeLong(timeout.after().toMillis());
+            }
+            case ConsensusError.LeadershipLost lost -> {
+                out.writeByte(LEADERSHIP_LOST);
+                Fields.bytes(out, Bytes.utf8(lost.reason()));
+            }
+            case ConsensusError.Overloaded full -> {
+                out.writeByte(OVERLOADED);
+                out.writeUTF(full.resource());
+                out.writeLong(full.limit());
+            }
+            default -> {
+                out.writeByte(OTHER);
+                Fields.bytes(out, Bytes.utf8(error.message()));
+            }
         }
     }
 

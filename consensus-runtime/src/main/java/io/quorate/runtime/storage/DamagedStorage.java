@@ -113,7 +113,7 @@ public final class DamagedStorage implements Holdings, DamagedLogs, AutoCloseabl
                 new DamagedStorage(
                         disk,
                         manifest,
-                        new RedundantFiles(disk, formats::byLog, unused -> {}),
+                        new RedundantFiles(disk, formats::byLog, _ -> {}),
                         WalStorageProvider.segmentBytes(context.settings()));
         try {
             storage.read();

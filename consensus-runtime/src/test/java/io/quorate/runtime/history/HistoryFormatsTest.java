@@ -43,7 +43,7 @@ class HistoryFormatsTest {
     }
 
     private static HistoryRecord read(Bytes note) {
-        return HistoryRecord.read(key -> Optional.of(note).filter(unused -> key == 0x4003_0000));
+        return HistoryRecord.read(key -> Optional.of(note).filter(_ -> key == 0x4003_0000));
     }
 
     private static Hello hello(Hello.Standing standing) {

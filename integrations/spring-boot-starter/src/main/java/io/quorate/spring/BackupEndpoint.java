@@ -57,7 +57,7 @@ public final class BackupEndpoint {
                     WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE);
         } finally {
             // An open file has no name on Unix. Elsewhere, the empty folder stays.
-            boolean unused = folder.toFile().delete();
+            var _ = folder.toFile().delete();
         }
     }
 }

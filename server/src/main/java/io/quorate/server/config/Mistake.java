@@ -19,8 +19,8 @@ public record Mistake(String origin, String key, String problem) {
      */
     static final Comparator<Mistake> IN_READING_ORDER =
             Comparator.comparing((Mistake mistake) -> !place(mistake).matches())
-                    .thenComparing(mistake -> numberOf(mistake, 1))
-                    .thenComparing(mistake -> numberOf(mistake, 2));
+                    .thenComparingInt(mistake -> numberOf(mistake, 1))
+                    .thenComparingInt(mistake -> numberOf(mistake, 2));
 
     private static final Pattern PLACE = Pattern.compile(".*:(\\d{1,9}):(\\d{1,9})");
 

@@ -313,39 +313,39 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
      * @throws IllegalArgumentException if the message is malformed or of another kind
      */
     public Runnable read(NodeId from, int kind, Bytes payload) {
-        switch (kind) {
+        return switch (kind) {
             case HostMessages.OFFER -> {
                 HostMessages.Offer offer = HostMessages.readOffer(payload);
                 M announcement = codec.decode(offer.announcement());
-                return () -> offered(from, announcement, offer.snapshot());
+                yield () -> offered(from, announcement, offer.snapshot());
             }
             case HostMessages.FETCH -> {
                 HostMessages.Fetch fetch = HostMessages.readFetch(payload);
-                return () -> sender.onFetch(from, fetch);
+                yield () -> sender.onFetch(from, fetch);
             }
             case HostMessages.CHUNK -> {
                 HostMessages.Chunk chunk = HostMessages.readChunk(payload);
-                return () -> receiver.onChunk(from, chunk);
+                yield () -> receiver.onChunk(from, chunk);
             }
             case HostMessages.RECEIVED -> {
                 long position = HostMessages.readPosition(payload);
                 if (position == SnapshotTurns.NO_POSITION) {
-                    return () -> turns.onPeerEnded(from);
+                    yield () -> turns.onPeerEnded(from);
                 }
-                return () -> sender.onEnd(from, position, true);
+                yield () -> sender.onEnd(from, position, true);
             }
             case HostMessages.DECLINED -> {
                 long position = HostMessages.readPosition(payload);
                 if (position == SnapshotTurns.NO_POSITION) {
-                    return () -> turns.onPeerBegun(from);
+                    yield () -> turns.onPeerBegun(from);
                 }
-                return () -> {
+                yield () -> {
                     sender.onEnd(from, position, false);
                     receiver.cancel(from, position);
                 };
             }
             default -> throw new IllegalArgumentException("kind " + kind);
-        }
+        };
     }
 
     private void offered(NodeId from, M announcement, SnapshotInfo snapshot) {

@@ -42,14 +42,11 @@ final class RequestCodec {
                         request instanceof Request.Put put
                                 ? put.key().size() + put.value().size()
                                 : 64);
-        if (request instanceof Request.Operation operation) {
-            writeOperation(operation, out);
-        } else if (request instanceof Request.OfLeases ofLeases) {
-            writeOfLeases(ofLeases, out);
-        } else if (request instanceof Request.OfImport ofImport) {
-            writeOfImport(ofImport, out);
-        } else {
-            writeOther(request, out);
+        switch (request) {
+            case Request.Operation operation -> writeOperation(operation, out);
+            case Request.OfLeases ofLeases -> writeOfLeases(ofLeases, out);
+            case Request.OfImport ofImport -> writeOfImport(ofImport, out);
+            default -> writeOther(request, out);
         }
         return out.finish();
     }
@@ -97,25 +94,27 @@ final class RequestCodec {
     }
 
     private static void writeOther(Request request, Encoder out) {
-        if (request instanceof Request.Continue read) {
-            read.rest().write(out.number(CONTINUE));
-            read.place().write(out);
-        } else if (request instanceof Request.Count count) {
-            count.span().write(out.number(COUNT));
-            count.place().write(out);
-        } else if (request instanceof Request.Turnover turnover) {
-            turnover.from().write(out.number(TURNOVER));
-            turnover.to().write(out);
-        } else if (request instanceof Request.Events events) {
-            events.span().write(out.number(EVENTS));
-            events.from().write(out);
-            out.flag(events.wantsPrevious());
-        } else if (request instanceof Request.Compact compact) {
-            out.number(COMPACT).number(compact.revision());
-        } else if (request instanceof Request.Defragment) {
-            out.number(DEFRAGMENT);
-        } else {
-            out.number(AWAIT_DELETION);
+        switch (request) {
+            case Request.Continue read -> {
+                read.rest().write(out.number(CONTINUE));
+                read.place().write(out);
+            }
+            case Request.Count count -> {
+                count.span().write(out.number(COUNT));
+                count.place().write(out);
+            }
+            case Request.Turnover turnover -> {
+                turnover.from().write(out.number(TURNOVER));
+                turnover.to().write(out);
+            }
+            case Request.Events events -> {
+                events.span().write(out.number(EVENTS));
+                events.from().write(out);
+                out.flag(events.wantsPrevious());
+            }
+            case Request.Compact compact -> out.number(COMPACT).number(compact.revision());
+            case Request.Defragment _ -> out.number(DEFRAGMENT);
+            default -> out.number(AWAIT_DELETION);
         }
     }
 

@@ -21,22 +21,22 @@ final class ResultCodec {
     private ResultCodec() {}
 
     static void write(Result result, Encoder out) {
-        if (result instanceof Result.Part part) {
-            writePart(part, out.number(PART));
-        } else if (result instanceof Result.Stored stored) {
-            out.number(STORED)
-                    .number(stored.revision())
-                    .optional(stored.previous(), ResultCodec::writePart);
-        } else if (result instanceof Result.Deleted deleted) {
-            writePart(deleted.before(), out.number(DELETED));
-            out.flag(deleted.isFinished());
-        } else if (result instanceof Result.Branch branch) {
-            out.number(BRANCH).number(branch.revision()).flag(branch.succeeded());
-            out.list(branch.results(), ResultCodec::write);
-        } else if (result instanceof Result.Refusal refusal) {
-            out.number(REFUSAL).choice(refusal);
-        } else {
-            writeOther(result, out);
+        switch (result) {
+            case Result.Part part -> writePart(part, out.number(PART));
+            case Result.Stored stored ->
+                    out.number(STORED)
+                            .number(stored.revision())
+                            .optional(stored.previous(), ResultCodec::writePart);
+            case Result.Deleted deleted -> {
+                writePart(deleted.before(), out.number(DELETED));
+                out.flag(deleted.isFinished());
+            }
+            case Result.Branch branch -> {
+                out.number(BRANCH).number(branch.revision()).flag(branch.succeeded());
+                out.list(branch.results(), ResultCodec::write);
+            }
+            case Result.Refusal refusal -> out.number(REFUSAL).choice(refusal);
+            default -> writeOther(result, out);
         }
     }
 

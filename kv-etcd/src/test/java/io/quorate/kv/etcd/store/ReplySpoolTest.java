@@ -160,7 +160,9 @@ class ReplySpoolTest {
         assertThat(range(descending.setSortTarget(RangeRequest.SortTarget.MOD)).getKvsList())
                 .isEqualTo(
                         stored.stream()
-                                .sorted(Comparator.comparing(KeyValue::getModRevision).reversed())
+                                .sorted(
+                                        Comparator.comparingLong(KeyValue::getModRevision)
+                                                .reversed())
                                 .toList());
         descending.setSortTarget(RangeRequest.SortTarget.VALUE).setLimit(700).setKeysOnly(true);
         assertThat(range(descending).getKvsList())

@@ -40,7 +40,8 @@ class ReplyQueueRaceTest {
                     connection.loop.runDue();
                     List<Integer> written = connection.written.items();
                     check(
-                            written.remove((Integer) 1) && written.equals(List.of(2, 3)),
+                            written.remove(/* element */ (Integer) 1)
+                                    && written.equals(List.of(2, 3)),
                             "all, in order");
                 });
     }

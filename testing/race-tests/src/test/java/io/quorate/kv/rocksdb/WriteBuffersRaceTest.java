@@ -99,7 +99,7 @@ class WriteBuffersRaceTest {
         }
 
         void read() {
-            View view = buffers.pin(buffered -> new View(buffered, stored), unused -> {});
+            View view = buffers.pin(buffered -> new View(buffered, stored), _ -> {});
             long newest = view.buffered.get(2, KEY) != null ? 2 : 1;
             boolean hasFirst = view.buffered.get(1, KEY) != null;
             check(hasFirst || view.stored >= 1, "no row is missing");

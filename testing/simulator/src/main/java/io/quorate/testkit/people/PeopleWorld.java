@@ -154,7 +154,7 @@ final class PeopleWorld {
     }
 
     List<Folder.Copy> shelfOf(Node node) {
-        return shelf.computeIfAbsent(node, unused -> new ArrayList<>());
+        return shelf.computeIfAbsent(node, _ -> new ArrayList<>());
     }
 
     void count(String what) {

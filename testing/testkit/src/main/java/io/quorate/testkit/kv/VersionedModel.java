@@ -126,7 +126,7 @@ final class VersionedModel {
             }
         }
         over.sort(
-                Comparator.comparing(
+                Comparator.comparingLong(
                         entry -> entry.getValue().lastMillis + entry.getValue().leaseMillis));
         // The sort is stable, so sessions with equal deadlines end in the order of their ids.
         over.subList(0, Math.min(4, over.size())).forEach(entry -> sessions.remove(entry.getKey()));

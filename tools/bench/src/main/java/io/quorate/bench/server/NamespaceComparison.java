@@ -72,7 +72,7 @@ final class NamespaceComparison {
             seen =
                     new ClusterBenchmark(
                                     options,
-                                    (parts, unused) -> Objects.requireNonNull(scratches.get(parts)),
+                                    (parts, _) -> Objects.requireNonNull(scratches.get(parts)),
                                     progress)
                             .observe();
         } catch (KvClientException | OutcomeUnknownException e) {

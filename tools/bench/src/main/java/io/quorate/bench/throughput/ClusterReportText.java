@@ -93,7 +93,7 @@ public final class ClusterReportText {
         report.failOvers().stream()
                 .sorted(
                         Comparator.comparing(ClusterReport.FailOver::failure)
-                                .thenComparing(each -> order.indexOf(each.combination())))
+                                .thenComparingInt(each -> order.indexOf(each.combination())))
                 .collect(
                         groupingBy(
                                 each -> List.of(each.combination(), each.failure().describe()),

@@ -121,7 +121,7 @@ final class ReplicaKeeper {
             return;
         }
         CompletableFuture<Void> removal = node.requestRemoval(plan.number);
-        CompletableFuture<Void> unused =
+        CompletableFuture<Void> _ =
                 removal.thenRun(
                         () -> host.fail("node " + host.id() + " may delete the log of a voter"));
         host.after(
@@ -230,7 +230,7 @@ final class ReplicaKeeper {
         if (!hasJoined) {
             // The replica may be one that has left the group before, and was not removed in time.
             awaited = node.requestJoin(plan.number, host.nodes());
-            CompletableFuture<Void> unused = awaited.thenRun(() -> hasJoined = true);
+            CompletableFuture<Void> _ = awaited.thenRun(() -> hasJoined = true);
             return;
         }
         List<Member> members =
@@ -245,7 +245,7 @@ final class ReplicaKeeper {
                         plan.number,
                         new MembershipChange(
                                 group.engine().status().membership().version(), members));
-        CompletableFuture<Void> unused =
+        CompletableFuture<Void> _ =
                 awaited.thenRun(() -> {
                     host.log("has moved group " + plan.number);
                     world.count("moves");

@@ -125,7 +125,7 @@ final class CatalogCommands {
         }
         List<Integer> nodes = new ArrayList<>(entry.getNodesList());
         do {
-            nodes.remove(random.below(nodes.size()));
+            nodes.remove(/* index */ random.below(nodes.size()));
         } while (!nodes.isEmpty() && random.chance(0.3));
         if (random.chance(0.1) && !nodes.contains(DEAD_NODE)) {
             nodes.add(DEAD_NODE);
@@ -150,7 +150,7 @@ final class CatalogCommands {
                                 .toList());
         SortedSet<Integer> nodes = new TreeSet<>(kept);
         while (nodes.size() < size && !free.isEmpty()) {
-            nodes.add(free.remove(random.below(free.size())));
+            nodes.add(free.remove(/* index */ random.below(free.size())));
         }
         return List.copyOf(nodes);
     }

@@ -60,8 +60,8 @@ final class StreamValue implements Value {
 
         @Override
         public int compareTo(EntryId other) {
-            return Comparator.comparing(EntryId::millis)
-                    .thenComparing(EntryId::sequence)
+            return Comparator.comparingLong(EntryId::millis)
+                    .thenComparingLong(EntryId::sequence)
                     .compare(this, other);
         }
 

@@ -20,7 +20,7 @@ class RankingTest {
     @ValueSource(longs = {0, 1, 7, 499, 500, 1_000, Long.MAX_VALUE})
     void keepsTheFirstElementsOfAStableSort(long kept) {
         Random random = new Random(kept);
-        Comparator<String> byLetter = Comparator.comparing(text -> text.charAt(0));
+        Comparator<String> byLetter = Comparator.comparingInt(text -> text.charAt(0));
         List<String> all =
                 IntStream.range(0, 1_000)
                         .mapToObj(i -> (char) ('a' + random.nextInt(9)) + "-" + i)
