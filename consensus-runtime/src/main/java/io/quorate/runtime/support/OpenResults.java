@@ -15,6 +15,7 @@ public final class OpenResults {
 
     @SuppressWarnings("UndefinedEquals")
     private final Set<CompletableFuture<?>> open = new LinkedHashSet<>();
+
     private @Nullable ConsensusError failure;
 
     /** Has {@link #failAll} fail {@code result}, also if that was called before, and returns it. */

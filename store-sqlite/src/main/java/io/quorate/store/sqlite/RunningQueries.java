@@ -8,7 +8,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TimeZone;
@@ -102,7 +101,7 @@ final class RunningQueries {
         private volatile long deadlineNanos = System.nanoTime() + timeMax.toNanos();
 
         /** When each statement's timeout ends. Guarded by the lock of {@link #guarded}. */
-        private final Map<Statement, Long> timeouts = new IdentityHashMap<>(1);
+        private final IdentityHashMap<Statement, Long> timeouts = new IdentityHashMap<>(1);
 
         /** That of the statement that steps, if it has one. */
         private volatile OptionalLong timeoutNanos = OptionalLong.empty();

@@ -374,7 +374,10 @@ public final class SqliteStore implements TransactionalStore<Connection> {
 
     private void requireNoDamage(@Nullable Throwable thrown) throws Damaged {
         if (thrown != null && diagnosis.isDamage(thrown)) {
-            Damaged damaged = new Damaged(file.failure("is damaged", thrown).getMessage(), thrown);
+            Damaged damaged =
+                    new Damaged(
+                            "the database " + file.path() + " is damaged: " + thrown.getMessage(),
+                            thrown);
             failure = damaged;
             throw damaged;
         }

@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,7 @@ final class TableDrops implements Driver {
     private final Schema schema;
 
     /** The SQL of each prepared statement that may drop a table, and of each batch. */
-    private final Map<Object, List<String>> waiting = new IdentityHashMap<>(4);
+    private final IdentityHashMap<Object, List<String>> waiting = new IdentityHashMap<>(4);
 
     TableDrops(Driver next, Connection connection, Schema schema) {
         this.next = next;

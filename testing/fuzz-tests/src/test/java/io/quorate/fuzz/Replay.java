@@ -41,7 +41,7 @@ final class Replay {
             } catch (ExecutionException failure) {
                 throw new AssertionError(failedOn(inputs), failure.getCause());
             } catch (TimeoutException running) {
-                long now = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId());
+                long now = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
                 if (watched != current) {
                     watched = current;
                     since = now;

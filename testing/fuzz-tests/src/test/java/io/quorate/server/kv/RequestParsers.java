@@ -62,7 +62,7 @@ public final class RequestParsers {
                                 List.of(
                                         Bytes.wrap(
                                                 SetFaultRequest.newBuilder()
-                                                        .setKindValue(1)
+                                                        .setKind(SetFaultRequest.Kind.CONFLICT)
                                                         .setPerMillion(5)
                                                         .setDurationMillis(9)
                                                         .build()

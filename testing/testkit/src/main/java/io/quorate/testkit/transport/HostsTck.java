@@ -72,8 +72,10 @@ public abstract class HostsTck {
     private static final int ATTEMPTS_IN_TEN_MINUTES = 800;
 
     private final FakeNameService names = new FakeNameService();
+
     @SuppressWarnings("this-escape")
     private final TransportRig rig = new TransportRig(provider(), names);
+
     private final Arrivals atTwo = new Arrivals();
     private final List<Runnable> faults = new ArrayList<>();
 

@@ -20,7 +20,7 @@ public final class Allocations {
 
     /** Leaves out the calling thread, for one that only measures. */
     Work ofOtherThreads() {
-        long own = Thread.currentThread().getId();
+        long own = Thread.currentThread().threadId();
         return read(thread -> thread != own);
     }
 

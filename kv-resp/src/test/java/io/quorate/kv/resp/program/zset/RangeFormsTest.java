@@ -100,8 +100,14 @@ class RangeFormsTest {
         return switch (random.nextInt(8)) {
             case 0 -> new Bound("-", member -> side > 0);
             case 1 -> new Bound("+", member -> side < 0);
-            case 2, 3, 4 -> new Bound("(" + text, member -> side * Integer.signum(member.compareTo(text)) > 0);
-            default -> new Bound("[" + text, member -> side * Integer.signum(member.compareTo(text)) >= 0);
+            case 2, 3, 4 ->
+                    new Bound(
+                            "(" + text,
+                            member -> side * Integer.signum(member.compareTo(text)) > 0);
+            default ->
+                    new Bound(
+                            "[" + text,
+                            member -> side * Integer.signum(member.compareTo(text)) >= 0);
         };
     }
 
