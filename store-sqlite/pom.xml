@@ -14,6 +14,11 @@
   <name>Quorate store for applications on SQLite</name>
   <description>Replicates an application's SQLite database, which its commands reach through JDBC.</description>
 
+  <properties>
+    <!-- JDBI's classes have annotations that it does not bring. -->
+    <lint.generated>,-classfile</lint.generated>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

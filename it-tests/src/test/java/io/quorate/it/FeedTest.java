@@ -443,7 +443,7 @@ class FeedTest {
                 return super.execute(command);
             }
 
-            /** The command cannot be undone, so the replica stops. */
+            // The command cannot be undone, so the replica stops.
             @Override
             protected void load(DataInputStream in) throws IOException {
                 throw new IOException("failed on purpose");

@@ -55,8 +55,11 @@ class DifferentialTest {
 
         static Step of(Random random) {
             RandomSql sql = new RandomSql(random);
-            Call call =
-                    Call.values()[random.nextInt(random.nextBoolean() ? 2 : Call.values().length)];
+            List<Call> calls =
+                    random.nextBoolean()
+                            ? List.of(Call.EXECUTE, Call.PREPARED)
+                            : List.of(Call.values());
+            Call call = calls.get(random.nextInt(calls.size()));
             return new Step(call, sql.statement(), sql.statement(), random.nextBoolean());
         }
 
