@@ -76,6 +76,9 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     /** What the upgrade of the open batch has thrown; null if nothing. */
     private @Nullable SQLException upgradeRejection;
 
+    /** Whether the last upgrade is a file of this code. The log may have one that was corrected. */
+    private boolean isOwnMigration;
+
     private SqliteStore(DatabaseFile file, Migrations migrations, Duration queryTimeMax)
             throws SQLException {
         this.file = file;
@@ -192,8 +195,12 @@ public final class SqliteStore implements TransactionalStore<Connection> {
 
     @Override
     public void upgrade(Bytes upgrade) throws IOException, SQLException {
+        Upgrade decoded = Upgrade.decode(upgrade);
+        isOwnMigration =
+                decoded instanceof Upgrade.Migrate order
+                        && migrations.files().contains(order.file());
         try {
-            intactWriter().upgrade(Upgrade.decode(upgrade));
+            intactWriter().upgrade(decoded);
         } catch (SQLException e) {
             upgradeRejection = e;
             throw e;
@@ -297,7 +304,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     private void onUpgraded() throws SQLException {
         SQLException rejection = upgradeRejection;
         upgradeRejection = null;
-        if (rejection != null) {
+        if (rejection != null && isOwnMigration) {
             migrated.completeExceptionally(rejection);
         }
         findUpgrades();
