@@ -100,7 +100,7 @@ class SessionFormatsTest {
     @Test
     void rowsOfAnotherVersionAreRefused() {
         byte[] time = SessionRows.encodeTime(1, true).toByteArray();
-        time[0] = 4;
+        time[0] = 5;
 
         assertThatThrownBy(() -> SessionRows.decodeTime(Bytes.wrap(time)))
                 .isInstanceOf(ConsensusException.class);

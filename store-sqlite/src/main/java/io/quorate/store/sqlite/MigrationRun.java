@@ -3,6 +3,8 @@ package io.quorate.store.sqlite;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Runs a migration as SQLite advises for a change of the schema: with foreign keys turned off, and
@@ -18,6 +20,10 @@ record MigrationRun(Upgrade.Migrate order, Connection real, Connection guarded) 
 
     private static final Set<String> SKIPPED_PRAGMAS =
             Set.of("foreign_keys", "defer_foreign_keys", "foreign_key_check", "journal_mode");
+
+    private static final System.Logger LOG = System.getLogger(SqliteStore.class.getName());
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[\\w.:-]+}");
 
     private static final String LEGACY_RENAME = "legacy_alter_table";
 
@@ -48,10 +54,18 @@ record MigrationRun(Upgrade.Migrate order, Connection real, Connection guarded) 
             requireOrphansAtMost(orphansMax);
         }
         stored.record(real, file, order.baseline());
+        LOG.log(System.Logger.Level.INFO, "the migration {0} has run", file.script());
     }
 
     private void run(SqlText statement) throws SQLException {
         try {
+            Matcher placeholder = PLACEHOLDER.matcher(statement.text());
+            if (placeholder.find()) {
+                throw new SQLException(
+                        "the placeholder "
+                                + placeholder.group()
+                                + " is not replaced here; write its value, or '$' || '{' for these characters");
+            }
             if (statement.pragma().equals(LEGACY_RENAME)) {
                 Sql.run(real, statement.text());
             } else if (!SKIPPED_VERBS.contains(statement.token(0))

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteJDBCLoader;
 
@@ -61,6 +62,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     private final RunningQueries queries;
     private final Housekeeping housekeeping;
     private final Migrations migrations;
+    private final ThreadConnections connections = new ThreadConnections();
     private Writer writer;
     private volatile Rules rules;
     private volatile Upgrades upgrades = Upgrades.NONE;
@@ -188,6 +190,15 @@ public final class SqliteStore implements TransactionalStore<Connection> {
         return migrated.whenCompleteAsync((done, failed) -> {}).minimalCompletionStage();
     }
 
+    /**
+     * For code that gets its connections by itself, such as a repository or a {@code
+     * SessionFactory}. It has the connection of the command or query that the calling thread runs,
+     * and closing that does nothing. Elsewhere, {@code getConnection} throws.
+     */
+    public DataSource dataSource() {
+        return connections;
+    }
+
     @Override
     public Upgrades upgrades() {
         return upgrades;
@@ -229,7 +240,9 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     @Override
     public Connection beginCommand(InstantSource time) throws IOException {
         try {
-            return intactWriter().beginCommand(time);
+            Connection connection = intactWriter().beginCommand(time);
+            connections.replace(connection);
+            return connection;
         } catch (SQLException e) {
             throw failBatch(e, this::hasFailed);
         }
@@ -237,6 +250,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
 
     @Override
     public void endCommand() throws IOException, SQLException {
+        connections.replace(null);
         Optional<SQLException> rejection;
         try {
             rejection = intactWriter().endCommand();
@@ -251,6 +265,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
 
     @Override
     public boolean undoCommand() throws IOException {
+        connections.replace(null);
         try {
             return intactWriter().undoCommand();
         } catch (SQLException e) {
@@ -260,6 +275,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
 
     @Override
     public void rollBack() throws IOException {
+        connections.replace(null);
         requireIntactFiles();
         // A new connection has no statement that was cut off, and no cache of a virtual table.
         // It opens first, since SQLite deletes the log's files with the last connection, and a
@@ -367,12 +383,15 @@ public final class SqliteStore implements TransactionalStore<Connection> {
             Readers.Read<Query<Connection, V>, SQLException> query) throws Exception {
         return readers.<V, Exception>read(connection -> {
             RunningQueries.Query running = queries.begin(connection, rules.zone());
+            Connection outer = connections.replace(running.guarded().connection());
             V result;
             try (running) {
                 result = query.run(connection).run(running.guarded().connection());
             } catch (Exception e) {
                 requireNoDamage(running.guarded().failure().orElse(e));
                 throw e;
+            } finally {
+                connections.replace(outer);
             }
             requireNoDamage(running.guarded().failure().orElse(null));
             return result;

@@ -8,7 +8,7 @@
  *   <li>Commands and queries get a {@code GuardedConnection}, which tells rejections from failures,
  *       and lets only the statements of {@code SqlRules} pass. By the {@code Rules} of the group,
  *       its calls pass the layers of a {@code Driver}: {@code InnerTransactions}, {@code
- *       TableDrops} and {@code ZonedDates}.
+ *       TableDrops} and {@code ZonedDates}. {@code ThreadConnections} finds it for a repository.
  *   <li>{@link Migrations} are applied as an {@code Upgrade}, by a {@code MigrationRun}, and
  *       recorded in the {@code SchemaHistory}.
  *   <li>Queries, a {@code DatabaseCopy} and the {@code CanonicalForm} use the {@code Readers}.

@@ -10,6 +10,7 @@ import jakarta.persistence.Id;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import javax.sql.DataSource;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The usual libraries on a command's connection. Each keeps a, takes b back, and adds c. */
@@ -34,6 +34,7 @@ class LibrariesTest {
 
     @TempDir private Path folder;
 
+    private SqliteStore store;
     private Script script;
 
     /** A row of the table. */
@@ -54,7 +55,8 @@ class LibrariesTest {
 
     @BeforeEach
     void open() throws IOException {
-        script = Script.upgraded(SqliteStore.open(folder.resolve("a.db")));
+        store = SqliteStore.open(folder.resolve("a.db"));
+        script = Script.upgraded(store);
         script.run("CREATE TABLE users (id INTEGER PRIMARY KEY, name TEXT UNIQUE)");
     }
 
@@ -79,10 +81,23 @@ class LibrariesTest {
     }
 
     @Test
+    void theDataSourceHasNoConnectionOutsideOfCommandsAndQueries() {
+        DataSource source = store.dataSource();
+        boolean keepsOuter =
+                script.query(outer ->
+                        script.query(inner -> !inner.equals(outer))
+                                && source.getConnection().equals(outer));
+
+        assertThat(keepsOuter).isTrue();
+        assertThatThrownBy(source::getConnection)
+                .hasMessageContaining("only within a command or a query");
+    }
+
+    @Test
     void jdbi() {
         assertKeepsAAndC(
                 db -> {
-                    Jdbi jdbi = Jdbi.create(db);
+                    Jdbi jdbi = Jdbi.create(store.dataSource());
                     jdbi.useHandle(handle ->
                             handle.createScript("INSERT INTO users (name) VALUES ('a');")
                                     .execute());
@@ -105,7 +120,7 @@ class LibrariesTest {
     void jooq() {
         assertKeepsAAndC(
                 db -> {
-                    DSLContext sql = DSL.using(db, SQLDialect.SQLITE);
+                    DSLContext sql = DSL.using(store.dataSource(), SQLDialect.SQLITE);
                     sql.batch("INSERT INTO users (name) VALUES ('a')").execute();
                     assertThatThrownBy(
                                     () -> sql.transaction(inner -> insert(inner.dsl(), "b", "a")))
@@ -135,7 +150,7 @@ class LibrariesTest {
     void jdbcTemplate() {
         assertKeepsAAndC(
                 db -> {
-                    SingleConnectionDataSource source = new SingleConnectionDataSource(db, true);
+                    DataSource source = store.dataSource();
                     JdbcTemplate sql = new JdbcTemplate(source);
                     TransactionTemplate transactions =
                             new TransactionTemplate(new DataSourceTransactionManager(source));
@@ -147,23 +162,22 @@ class LibrariesTest {
                     return transactions.execute(
                             status -> sql.update("INSERT INTO users (name) VALUES (?)", "c"));
                 },
-                db ->
-                        new JdbcTemplate(new SingleConnectionDataSource(db, true))
-                                .queryForObject(NAMES, String.class));
+                db -> new JdbcTemplate(store.dataSource()).queryForObject(NAMES, String.class));
     }
 
     @Test
     void hibernate() {
+        Configuration configuration = new Configuration();
+        configuration.getProperties().put("hibernate.connection.datasource", store.dataSource());
         try (SessionFactory sessions =
-                new Configuration()
+                configuration
                         .addAnnotatedClass(User.class)
                         .setProperty("hibernate.dialect", SQLiteDialect.class.getName())
                         .setProperty("hibernate.boot.allow_jdbc_metadata_access", "false")
                         .buildSessionFactory()) {
             assertKeepsAAndC(
                     db -> {
-                        try (Session session =
-                                sessions.withOptions().connection(db).openSession()) {
+                        try (Session session = sessions.openSession()) {
                             User first = User.named("draft");
                             session.beginTransaction();
                             session.persist(first);

@@ -109,7 +109,8 @@ class MigrationsTest {
                 "DELETE FROM customers WHERE id = 1|V2__bad.sql: it leaves rows of orders without their customers",
                 "SELECT random()|V2__bad.sql, line 3: ",
                 "INSERT OR ROLLBACK INTO customers VALUES (1, 2)|V2__bad.sql, line 3: ",
-                "CREATE TEMP TABLE t (x)|temporary"
+                "CREATE TEMP TABLE t (x)|temporary",
+                "UPDATE customers SET name = '${env}'|the placeholder ${env}"
             })
     void aRejectedOneChangesNothingAndHoldsTheLaterOnesBack(String sql, String reason)
             throws Exception {

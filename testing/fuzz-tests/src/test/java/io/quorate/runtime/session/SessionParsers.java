@@ -49,9 +49,10 @@ public final class SessionParsers {
                 command -> unmarked(command.encode()),
                 List.of(
                         new ContextCommand.Announce(5, new TreeMap<>(Map.of(Samples.SELF, 2))),
-                                new ContextCommand.Fire(STAMP, 3),
+                        new ContextCommand.Fire(STAMP, 3),
+                        new ContextCommand.Upgrade(STAMP, Bytes.utf8("rules 1\nUTC")),
                         new ContextCommand.Stamped(STAMP, VALUE),
-                                new ContextCommand.Requiring(2, VALUE)));
+                        new ContextCommand.Requiring(2, VALUE)));
     }
 
     private static Bytes marked(Bytes body) {
