@@ -53,7 +53,6 @@
       </includes>
       <excludes>
         <exclude>**/target/**</exclude>
-        <exclude>**/.flattened-pom.xml</exclude>
         <exclude>deploy/docker/*.tar.gz</exclude>
         <exclude>examples/data/**</exclude>
       </excludes>

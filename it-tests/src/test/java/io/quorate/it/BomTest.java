@@ -19,7 +19,7 @@ class BomTest {
                         .filter(name -> !name.equals("test-support"))
                         .toList();
         assertThat(modules).contains("consensus-api");
-        assertThat(managed("packaging/bom/.flattened-pom.xml", module))
+        assertThat(managed("packaging/bom/target/.flattened-pom.xml", module))
                 .containsExactlyInAnyOrderElementsOf(modules);
     }
 
@@ -28,7 +28,7 @@ class BomTest {
     void itManagesNoLibraryButThose() throws IOException {
         List<String> libraries =
                 managed(
-                        "packaging/bom/.flattened-pom.xml",
+                        "packaging/bom/target/.flattened-pom.xml",
                         "<groupId>(?!io\\.quorate<)[^<]+</groupId>\\s*<artifactId>([^<]+)<");
         assertThat(libraries)
                 .containsExactlyInAnyOrder(

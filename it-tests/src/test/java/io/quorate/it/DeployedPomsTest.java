@@ -47,7 +47,8 @@ class DeployedPomsTest {
             Document source = parse(module.getValue().resolve("pom.xml"));
             if (!texts(source, "/project/properties/maven.deploy.skip").contains("true")) {
                 DEPLOYED.put(
-                        module.getKey(), parse(module.getValue().resolve(".flattened-pom.xml")));
+                        module.getKey(),
+                        parse(module.getValue().resolve("target/.flattened-pom.xml")));
             }
         }
     }

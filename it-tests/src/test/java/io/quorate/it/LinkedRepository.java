@@ -28,7 +28,7 @@ final class LinkedRepository {
         linkAll(known, made, "io");
         linkAll(known.resolve("io"), Files.createDirectory(made.resolve("io")), "quorate");
         for (Path module : Checkout.modules().values()) {
-            if (Files.exists(module.resolve(".flattened-pom.xml"))) {
+            if (Files.exists(module.resolve("target/.flattened-pom.xml"))) {
                 publish(module, made.resolve("io/quorate"));
             }
         }
@@ -59,7 +59,7 @@ final class LinkedRepository {
     }
 
     private static void publish(Path module, Path group) throws IOException {
-        String pom = Files.readString(module.resolve(".flattened-pom.xml"));
+        String pom = Files.readString(module.resolve("target/.flattened-pom.xml"));
         Matcher name =
                 Pattern.compile(
                                 "(?s)<artifactId>([^<]+)</artifactId>\\s*<version>([^<]+)</version>")

@@ -57,8 +57,7 @@ class TidyTest {
     private static boolean isText(String name) {
         return !name.contains("/src/generated/")
                 && (name.matches(".*\\.(java|md|xml|toml|proto|thrift|sh|properties|yml)")
-                        || name.contains("META-INF/services/"))
-                && !name.endsWith(".flattened-pom.xml");
+                        || name.contains("META-INF/services/"));
     }
 
     @AfterAll

@@ -116,7 +116,7 @@ class ShadedJarIT {
     void itsPomBringsNothingThatItContains() throws IOException {
         List<String> brought =
                 Pattern.compile("(?s)<dependency>.*?<artifactId>(.*?)<.*?</dependency>")
-                        .matcher(Files.readString(Path.of(".flattened-pom.xml")))
+                        .matcher(Files.readString(Path.of("target", ".flattened-pom.xml")))
                         .results()
                         .filter(found -> !found.group().matches("(?s).*(optional>true|>test<).*"))
                         .map(found -> found.group(1))
