@@ -148,7 +148,7 @@ class DifferentialTest {
     @Test
     @Seeded
     void storesAgreeWithPlainSqlite(Seeds seeds) throws Exception {
-        seeds.each(25, this::check);
+        seeds.each(40, this::check);
     }
 
     private void check(long seed) throws Exception {
