@@ -171,7 +171,7 @@
       -Djunit.jupiter.extensions.autodetection.enabled=${test.threads}
       -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m
       -XX:-UseDynamicNumberOfCompilerThreads -Djava.io.tmpdir=${test.tmp}
-      -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading
+      -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED
       -Xlog:disable -Xlog:all=warning:stderr</test.jvm>
   </properties>
 

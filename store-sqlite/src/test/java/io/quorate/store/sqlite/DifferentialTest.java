@@ -275,6 +275,12 @@ class DifferentialTest {
             String result;
             try {
                 result = outcome(script, command);
+                // SQLite may call an interrupt damage. A group then finds that only this one
+                // failed.
+                if (isArmed && stepsLeft < 0 && result.equals("failed")) {
+                    replay();
+                    result = outcome(script, command);
+                }
             } catch (UncheckedIOException e) {
                 assertThat(isArmed).as("a failure without a cause: " + e).isTrue();
                 stepsLeft = -1;
