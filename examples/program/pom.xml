@@ -44,7 +44,6 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Maven 3.8's default Surefire silently skips JUnit 5 tests. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.7.0</version>
       </plugin>
