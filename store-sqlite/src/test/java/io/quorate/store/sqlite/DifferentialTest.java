@@ -67,7 +67,10 @@ class DifferentialTest {
             try (Statement statement = db.createStatement()) {
                 return run(db, statement);
             } catch (SQLException e) {
-                if (!isCaught || e.getMessage().contains(REFUSAL)) {
+                // SQLite reports damage for some valid statements, which a command cannot catch.
+                if (!isCaught
+                        || e.getMessage().contains(REFUSAL)
+                        || e.getMessage().contains("SQLITE_CORRUPT")) {
                     throw e;
                 }
                 return "caught";
