@@ -133,7 +133,9 @@ class ArchitectureTest {
     @Test
     void serverAndCommandNameNoEngineTransportOrStore() {
         forbid(
-                in("io.quorate.server..", "io.quorate.cli.."),
+                // Micronaut's definition of a bean names all interfaces of its class.
+                in("io.quorate.server..", "io.quorate.cli..")
+                        .and(name -> !name.endsWith("$Definition")),
                 in(
                         "io.quorate.runtime",
                         "io.quorate.runtime.core..",

@@ -45,6 +45,9 @@ class GroupIsolationTest {
         private final Runnable action;
         private final Runnable onSave;
 
+        /** A replica also saves the empty state, before its first command. */
+        private boolean isEmpty = true;
+
         Sink(Runnable action) {
             this(action, () -> {});
         }
@@ -57,13 +60,16 @@ class GroupIsolationTest {
 
         @Override
         protected Bytes execute(Bytes command) {
+            isEmpty = false;
             action.run();
             return Bytes.EMPTY;
         }
 
         @Override
         protected void save(DataOutputStream out) {
-            onSave.run();
+            if (!isEmpty) {
+                onSave.run();
+            }
         }
 
         @Override
