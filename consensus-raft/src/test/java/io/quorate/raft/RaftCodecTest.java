@@ -54,6 +54,7 @@ class RaftCodecTest {
 
     /** Nodes of other releases read these very bytes. */
     @Test
+    // It leaves out that very constant.
     @SuppressWarnings("ReferenceEquality")
     void theBytesOfEveryMessageStayAsTheyAre() {
         List<String> bytes =

@@ -21,9 +21,10 @@
  *   <li>Between replicas: {@code peer} carries requests, {@code forward} work for the leader, and
  *       {@code transfer} snapshots. {@code dual} changes their transport.
  *   <li>Protecting the data: {@code history} keeps groups apart, {@code database} ties a state on
- *       disk to its group, {@code digest} compares states, {@code repair} mends a storage, and
- *       {@code rejoin} replaces a lost one. {@code start} runs both as a replica starts. {@code
- *       backup} writes backups, and {@code restore} restores them.
+ *       disk to its group, {@code digest} compares states, {@code verdict} rejects commands that
+ *       fail everywhere, {@code repair} mends a storage, and {@code rejoin} replaces a lost one.
+ *       {@code start} runs both as a replica starts. {@code backup} writes backups, and {@code
+ *       restore} restores them.
  *   <li>Many groups: {@code node} hosts them, and {@code placement} moves them between nodes.
  *   <li>Small tools: {@code support}, and {@code poll} for waiting.
  * </ul>

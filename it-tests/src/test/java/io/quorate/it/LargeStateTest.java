@@ -53,6 +53,10 @@ class LargeStateTest {
         public View captureState() {
             ReplicaGroup.Journal copy = new ReplicaGroup.Journal();
             copy.commands.addAll(commands);
+            if (commands.isEmpty()) {
+                // A replica saves the empty state before its first command.
+                return copy::save;
+            }
             return out -> {
                 begun.complete(true);
                 released.join();

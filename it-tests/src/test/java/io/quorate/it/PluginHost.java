@@ -42,6 +42,9 @@ final class PluginHost {
                         .map(Thread::getName)
                         // Netty's is shared, has no context class loader, and ends within a second.
                         .filter(name -> !name.startsWith("globalEventExecutor"))
+                        // The JDK's HTTP client uses the common pool, which has the system's class
+                        // loader.
+                        .filter(name -> !name.startsWith("ForkJoinPool.commonPool"))
                         .sorted()
                         .toList();
         System.out.println("threads left: " + left);

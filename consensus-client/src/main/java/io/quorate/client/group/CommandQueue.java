@@ -42,6 +42,7 @@ final class CommandQueue {
     private boolean isOpening;
     private boolean isTicking;
     private String openingProblem = NO_ANSWER;
+    private boolean wasTurnedAway;
 
     /** When the group last confirmed that the session is open. */
     private long confirmedNanos;
@@ -177,13 +178,19 @@ final class CommandQueue {
                 });
     }
 
-    /** Commands may time out while the attempts go on. Silence says less than any other failure. */
+    /**
+     * Commands may time out while the attempts go on. Silence says less than any other failure, and
+     * a broken connection less than being turned away.
+     */
     private void noteOpeningProblem(OpenSessionReply reply, @Nullable Throwable thrown) {
         Failure failure = thrown == null ? null : PortCalls.failureOf(thrown);
         if (failure == null) {
             openingProblem = NO_ANSWER;
-        } else if (failure.kind() != Failure.Kind.SILENT) {
+            wasTurnedAway = false;
+        } else if (failure.kind() != Failure.Kind.SILENT
+                && !(wasTurnedAway && failure.kind() == Failure.Kind.BROKEN)) {
             openingProblem = failure.message();
+            wasTurnedAway = failure.isTurnedAway();
         }
     }
 

@@ -38,6 +38,7 @@ final class PortCalls implements Client<PortNode> {
     private final Duration timeout;
     private final Retries retries;
 
+    // Pauses are meant to be compared by identity.
     @SuppressWarnings("UndefinedEquals")
     private final Set<CompletableFuture<Void>> pauses = new LinkedHashSet<>();
 

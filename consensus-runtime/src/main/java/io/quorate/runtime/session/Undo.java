@@ -11,6 +11,7 @@ import io.quorate.api.support.CommandBoundary;
 import io.quorate.api.support.FutureFailure;
 import io.quorate.api.support.Shortage;
 import io.quorate.api.support.Spool;
+import io.quorate.api.support.SpoolFolder;
 import io.quorate.runtime.platform.ProcessCrash;
 import io.quorate.runtime.support.Attempt;
 import java.io.IOException;
@@ -73,6 +74,7 @@ public final class Undo implements StateMachine {
     private @Nullable Spool emptyState;
 
     private @Nullable History history;
+    private SpoolFolder spools = SpoolFolder.NONE;
     private boolean isArmed;
     private @Nullable Failure failure;
 
@@ -93,8 +95,13 @@ public final class Undo implements StateMachine {
         this.isEmpty = sessions instanceof MemorySessions && sessions.lastApplied() == 0;
     }
 
-    /** Call it before anything is applied. Without a history, nothing is undone. */
-    public void setHistory(History source) {
+    /**
+     * Call it before anything is applied. Without a history, nothing is undone.
+     *
+     * @param folder takes the copy of the empty state, which may be large
+     */
+    public void setHistory(History source, SpoolFolder folder) {
+        spools = folder;
         history = source;
     }
 
@@ -152,10 +159,10 @@ public final class Undo implements StateMachine {
 
     /** Only the application can make an empty state, and it has made just this one. */
     private void saveEmptyState() {
-        Spool spool = new Spool();
+        Spool spool = spools.during(Spool::new);
         Attempt.run(
                 () -> {
-                    try (StateSnapshot snapshot = sessions.prepareSnapshot()) {
+                    try (StateSnapshot snapshot = spools.during(sessions::prepareSnapshot)) {
                         snapshot.writeTo(spool);
                     }
                     emptyState = spool;

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OpenResults {
 
+    // Futures are meant to be compared by identity.
     @SuppressWarnings("UndefinedEquals")
     private final Set<CompletableFuture<?>> open = new LinkedHashSet<>();
 

@@ -148,11 +148,14 @@ public final class Verdicts implements AutoCloseable {
         this.peers =
                 new Peers(parts.calls, this::onLane, () -> standing.known().newest(), new Heard());
         peers.serve(this::testify);
-        parts.undo.setHistory((state, position) ->
-                parts.spools.during(() -> {
-                    engine().ownHistory().replay(state, position, standing.permit().docket()::mark);
-                    return state;
-                }));
+        parts.undo.setHistory(
+                (state, position) ->
+                        parts.spools.during(() -> {
+                            engine().ownHistory()
+                                    .replay(state, position, standing.permit().docket()::mark);
+                            return state;
+                        }),
+                parts.spools);
     }
 
     /** The state machine for the engine. */

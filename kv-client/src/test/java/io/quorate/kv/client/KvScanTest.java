@@ -252,6 +252,7 @@ class KvScanTest {
     }
 
     @Test
+    // It waits for another object, whatever that contains.
     @SuppressWarnings("ReferenceEquality")
     void nodeThatDoesNotKnowTheVersionYetIsAskedAgain() throws Exception {
         try (ScriptedNode node = ScriptedNode.scanned("node:1", this::held);

@@ -134,6 +134,7 @@ public final class Mailbox<T> {
         return true;
     }
 
+    // A later group may have equal contents.
     @SuppressWarnings("ReferenceEquality")
     private void lingerEnded(List<T> group) {
         synchronized (this) {

@@ -62,6 +62,7 @@ public final class PaxosInvariant implements ClusterInvariant<PaxosMessage> {
         cluster.core(stepped).ifPresent(core -> check(stepped, (WitnessedCore) core));
     }
 
+    // A restart makes another core.
     @SuppressWarnings("ReferenceEquality")
     private void check(NodeId node, WitnessedCore witnessed) {
         PaxosCore core = witnessed.core();

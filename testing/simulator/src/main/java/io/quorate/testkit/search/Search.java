@@ -304,6 +304,7 @@ public final class Search<M, V> {
         }
     }
 
+    // A step without effect returns the same array.
     @SuppressWarnings("ReferenceEquality")
     private void explore(int[] state, int path, Step step) {
         transitions++;

@@ -17,6 +17,7 @@ public final class OneElectionPerLife<M> implements ClusterInvariant<M> {
     private long epochBegun;
 
     @Override
+    // A restart makes another core.
     @SuppressWarnings("ReferenceEquality")
     public void check(NodeId stepped, ClusterView<M> cluster) {
         ProtocolCore<M> now = cluster.core(stepped).orElseThrow();

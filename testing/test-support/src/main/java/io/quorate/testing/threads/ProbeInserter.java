@@ -70,6 +70,7 @@ final class ProbeInserter implements ClassFileTransformer {
         return writer.toByteArray();
     }
 
+    // The identity of a loader matters, not its contents.
     @SuppressWarnings("ReferenceEquality")
     private static boolean seesProbes(ClassLoader loader) {
         return loader != null

@@ -107,6 +107,7 @@ final class ThreadRules {
         }
     }
 
+    // The identity of a lock matters, not its contents.
     @SuppressWarnings("ReferenceEquality")
     void takes(HeldLock lock, boolean waitsForIt) {
         ThreadState state = states.get();
@@ -130,6 +131,7 @@ final class ThreadRules {
         }
     }
 
+    // The identity of a lock matters, not its contents.
     @SuppressWarnings("ReferenceEquality")
     void releases(Object lock) {
         List<HeldLock> locks = states.get().locks;

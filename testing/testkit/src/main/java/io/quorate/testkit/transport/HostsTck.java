@@ -73,6 +73,7 @@ public abstract class HostsTck {
 
     private final FakeNameService names = new FakeNameService();
 
+    // A provider needs no state of the test.
     @SuppressWarnings("this-escape")
     private final TransportRig rig = new TransportRig(provider(), names);
 
