@@ -103,7 +103,8 @@
     <errorprone.annotations.version>2.54.0</errorprone.annotations.version>
     <errorprone.version>2.54.0</errorprone.version>
     <googlejavaformat.version>2.0.0</googlejavaformat.version>
-    <grpc.version>1.86.0</grpc.version>
+    <!-- Later versions need Netty 4.2, and Spring Boot 3.5 sets 4.1. -->
+    <grpc.version>1.85.1</grpc.version>
     <gson.version>2.15.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
