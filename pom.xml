@@ -131,7 +131,8 @@
     <snakeyaml.version>3.2</snakeyaml.version>
     <!-- The compiler. Its code refuses an older protobuf-java, and applications may choose one. -->
     <protobuf.version>4.34.0</protobuf.version>
-    <protobuf-java.version>4.37.1</protobuf-java.version>
+    <!-- Code that is compiled against 4.37 no longer links with that oldest one. -->
+    <protobuf-java.version>4.36.2</protobuf-java.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <sqlite.version>3.55.0.0</sqlite.version>

@@ -31,6 +31,7 @@ final class OutsideProjects {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of((QUICK_START + " " + SMALL_HEAP).split(" ", -1)));
+        command.add("--enable-native-access=ALL-UNNAMED");
         command.addAll(List.of(arguments));
         return command;
     }

@@ -50,9 +50,11 @@ final class EventLoops {
     @SuppressWarnings("deprecation")
     static EventLoopGroup create(String name, int count) {
         DefaultThreadFactory daemons = new DefaultThreadFactory(name, true);
-        return EPOLL
-                ? new EpollEventLoopGroup(count, daemons)
-                : new NioEventLoopGroup(count, daemons);
+        // A conditional expression would name their common superclass, which Netty 4.1 lacks.
+        if (EPOLL) {
+            return new EpollEventLoopGroup(count, daemons);
+        }
+        return new NioEventLoopGroup(count, daemons);
     }
 
     /** Stops event loops gracefully, as soon as they have finished closing their connections. */

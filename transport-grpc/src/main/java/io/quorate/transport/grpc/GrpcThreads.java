@@ -61,7 +61,11 @@ final class GrpcThreads {
     private EventLoopGroup eventLoop(String name) {
         ThreadFactory ofNetty = new DefaultThreadFactory(name, true);
         ThreadFactory daemons = task -> loopThreads.add(ofNetty.newThread(task));
-        return EPOLL ? new EpollEventLoopGroup(1, daemons) : new NioEventLoopGroup(1, daemons);
+        // A conditional expression would name their common superclass, which Netty 4.1 lacks.
+        if (EPOLL) {
+            return new EpollEventLoopGroup(1, daemons);
+        }
+        return new NioEventLoopGroup(1, daemons);
     }
 
     static ServerChannel newServerChannel() {
