@@ -2,6 +2,7 @@ package io.quorate.it;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.process.UnusedPorts;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -31,6 +33,15 @@ final class ChartPods implements AutoCloseable {
 
         Quorate.Result end() throws IOException, InterruptedException {
             return new Quorate.Result(process.waitFor(), Files.readString(log), "");
+        }
+
+        /** Waits until the running process has printed a text with this pattern. */
+        void awaitOutput(String pattern) throws IOException, InterruptedException {
+            while (!Pattern.compile(pattern).matcher(Files.readString(log)).find()) {
+                assertThat(process.waitFor(100, TimeUnit.MILLISECONDS))
+                        .as(Files.readString(log))
+                        .isFalse();
+            }
         }
     }
 

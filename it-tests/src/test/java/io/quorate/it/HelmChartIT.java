@@ -188,7 +188,10 @@ class HelmChartIT {
             succeeds(pods.start(one, 0, QUORATE, "cluster", "backup", "last.backup").end());
 
             loseVolume(pods, 0, first);
-            fails(pods.start(one, 0).end(), "says that the cluster was bootstrapped");
+            // It begins no second cluster. The removed nodes may call it before it says why.
+            pods.start(one, 0)
+                    .awaitOutput(
+                            "says that the cluster was bootstrapped|runs a group that has data");
         }
         restore(directory.resolve("shop/last.backup"));
     }

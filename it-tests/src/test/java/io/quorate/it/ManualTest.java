@@ -45,6 +45,7 @@ class ManualTest {
                     ManualPage.SLOW,
                     "java",
                     "kotlin",
+                    "sql",
                     "xml",
                     "yaml",
                     "toml",
@@ -65,7 +66,14 @@ class ManualTest {
 
     /** Options of other programs that the pages name. */
     private static final Set<String> OF_OTHERS =
-            Set.of("--init", "--cacert", "--gen", "--user", "--etcd-servers", "--no-hooks");
+            Set.of(
+                    "--init",
+                    "--cacert",
+                    "--gen",
+                    "--user",
+                    "--etcd-servers",
+                    "--no-hooks",
+                    "--enable-native-access");
 
     /** Pages with names that look like settings: packages, and keys of other programs. */
     private static final Set<String> NAMES_OF_OTHERS =
