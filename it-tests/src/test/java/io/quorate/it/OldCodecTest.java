@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -141,6 +142,17 @@ class OldCodecTest {
         join(group.replica(id).read(() -> 0));
         join(group.replica(id).admin().transferLeadership(NodeId.of(id)));
         Polling.await("the leadership", () -> group.replica(id).engine().status().leading());
+        // A replica that knows no leader refuses a proposal for that reason, without a check.
+        for (int member : tills.keySet()) {
+            Polling.await(
+                    "the leader to be known",
+                    () ->
+                            group.replica(member)
+                                    .engine()
+                                    .status()
+                                    .leader()
+                                    .equals(Optional.of(NodeId.of(id))));
+        }
     }
 
     private CompletionStage<Long> submit(int id, String command) {
