@@ -130,14 +130,28 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
 
     @Override
     public final List<Bytes> apply(List<Decision> decisions) {
+        return applyUntilResultsReach(Long.MAX_VALUE, decisions);
+    }
+
+    /**
+     * As {@link #apply}, but only up to the decision with which the results reach a size. Internal.
+     *
+     * @hidden
+     */
+    public final List<Bytes> applyUntilResultsReach(long bytesMax, List<Decision> decisions) {
         lock.lock();
         try {
             beginChange();
             List<Bytes> encoded = new ArrayList<>(decisions.size());
+            long bytes = 0;
             for (Decision decision : decisions) {
                 CommandBoundary.reach();
                 encoded.add(resultOf(decision));
                 lastApplied = decision.position();
+                bytes += encoded.getLast().size();
+                if (bytes >= bytesMax) {
+                    break;
+                }
             }
             isBroken = false;
             return encoded;

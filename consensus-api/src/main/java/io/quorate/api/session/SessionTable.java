@@ -28,7 +28,7 @@ public final class SessionTable {
     public static final int SESSIONS_MAX = 10_000;
 
     /** The heap that an outcome takes beside its bytes. */
-    private static final int OUTCOME_OVERHEAD_BYTES = 64;
+    public static final int OUTCOME_OVERHEAD_BYTES = 64;
 
     /** The maximum number of expired sessions that one command removes. */
     private static final int EXPIRED_PER_COMMAND = 4;
@@ -58,8 +58,7 @@ public final class SessionTable {
         private final long timeoutMillis;
         private long lastMillis;
 
-        /** The heap that its outcomes take, if a remote caller has it. */
-        private long callerBytes;
+        private long keptBytes;
 
         /**
          * The outcomes by sequence number. The window's floor is the highest sequence number that
@@ -89,6 +88,16 @@ public final class SessionTable {
         /** The outcome of the command with this number; null if it has none. */
         public @Nullable Bytes outcome(long sequence) {
             return outcomes.get(sequence);
+        }
+
+        /** The heap that its outcomes take. */
+        public long keptBytes() {
+            return keptBytes;
+        }
+
+        /** The group's time at which it was last renewed. */
+        public long lastMillis() {
+            return lastMillis;
         }
 
         /** Visits the outcomes with their sequence numbers. */
@@ -230,7 +239,7 @@ public final class SessionTable {
             recent = null;
             byDeadline.remove(session);
             callerSessions -= id < 0 ? 1 : 0;
-            callerBytes -= session.callerBytes;
+            callerBytes -= id < 0 ? session.keptBytes : 0;
             session.forEachOutcome((outcome, sequence) -> changes.deleteOutcome(id, sequence));
             changes.deleteSession(id);
         }
@@ -252,17 +261,29 @@ public final class SessionTable {
             session.lastMillis = nowMillis;
             byDeadline.add(session);
         }
+        dropOutcomes(session, acknowledged, changes);
+        changes.putSession(session);
+        return session;
+    }
+
+    /** As {@link #renew}, but the session's timeout runs on. */
+    public @Nullable Session acknowledge(long id, long acknowledged, Changes changes) {
+        Session session = find(id);
+        if (session != null && acknowledged > session.acknowledged()) {
+            dropOutcomes(session, acknowledged, changes);
+            changes.putSession(session);
+        }
+        return session;
+    }
+
+    private void dropOutcomes(Session session, long acknowledged, Changes changes) {
         if (acknowledged > session.acknowledged()) {
-            for (int i = 1;
-                    id < 0 && i <= Math.min(windowSize, acknowledged - session.acknowledged());
-                    i++) {
+            for (int i = 1; i <= Math.min(windowSize, acknowledged - session.acknowledged()); i++) {
                 account(session, session.outcome(session.acknowledged() + i), -1);
             }
             session.outcomes.raiseFloor(
-                    acknowledged, sequence -> changes.deleteOutcome(id, sequence));
+                    acknowledged, sequence -> changes.deleteOutcome(session.id, sequence));
         }
-        changes.putSession(session);
-        return session;
     }
 
     /**
@@ -303,10 +324,10 @@ public final class SessionTable {
     }
 
     private void account(Session session, @Nullable Bytes outcome, int sign) {
-        if (session.id < 0 && outcome != null) {
+        if (outcome != null) {
             long bytes = sign * ((long) OUTCOME_OVERHEAD_BYTES + outcome.size());
-            session.callerBytes += bytes;
-            callerBytes += bytes;
+            session.keptBytes += bytes;
+            callerBytes += session.id < 0 ? bytes : 0;
         }
     }
 
@@ -328,7 +349,7 @@ public final class SessionTable {
     public long largestCallerSession() {
         return byDeadline.stream()
                 .filter(each -> each.id < 0)
-                .max(Comparator.comparingLong(each -> each.callerBytes))
+                .max(Comparator.comparingLong(Session::keptBytes))
                 .map(Session::id)
                 .orElse(0L);
     }

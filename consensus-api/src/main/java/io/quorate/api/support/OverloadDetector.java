@@ -163,6 +163,19 @@ public final class OverloadDetector {
         return waitsTooLong ? length - lengthMax : 0;
     }
 
+    /**
+     * Records that the server behind this queue is overloaded, and so is the queue.
+     *
+     * @return how many of its newest calls must be refused
+     */
+    public int onServerOverloaded(int length, long nowNanos) {
+        isOverloaded = true;
+        isDrained = false;
+        lengthMax = Math.max(OVERLOADED_LENGTH_MIN, lengthMax);
+        recordRefusal(nowNanos);
+        return Math.max(0, length - lengthMax);
+    }
+
     private boolean hasRelapsed(int length, long nowNanos) {
         return !isOverloaded
                 && steps >= RELAPSE_STEPS

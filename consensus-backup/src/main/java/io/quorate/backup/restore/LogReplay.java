@@ -6,6 +6,7 @@ import io.quorate.backup.archive.LogObject;
 import io.quorate.backup.archive.LoggedCommand;
 import io.quorate.backup.archive.SnapshotName;
 import io.quorate.runtime.backup.RestorePoint;
+import io.quorate.runtime.support.ShortBatch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -122,7 +123,7 @@ final class LogReplay {
         for (int begin = 0; begin < included.size(); begin += BATCH_COMMANDS_MAX) {
             List<LoggedCommand> batch =
                     included.subList(begin, Math.min(included.size(), begin + BATCH_COMMANDS_MAX));
-            state.apply(batch.stream().map(LoggedCommand::decision).toList());
+            ShortBatch.replay(state, batch.stream().map(LoggedCommand::decision).toList());
             position = batch.get(batch.size() - 1).position();
             timeMillis = batch.get(batch.size() - 1).timeMillis();
         }

@@ -5,9 +5,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.support.OverloadDetector;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -18,8 +16,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits the single attempts that callers make. Those beyond the {@link SendWindow} wait in order,
- * and the {@link OverloadDetector} refuses an overload. Thread-safe.
+ * Admits the single attempts that callers make. Those beyond the {@link SendWindow} wait in a
+ * {@link FairQueue}, and the {@link OverloadDetector} refuses an overload. Thread-safe.
  *
  * <p>Invariant: an attempt that is refused here has not begun, and never will.
  *
@@ -27,7 +25,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AdmissionQueue<T> {
 
+    /** A caller's consecutive commands are cheaper together, so a turn may have several. */
+    private static final int TURN_LENGTH_MAX = 64;
+
+    /**
+     * An overloaded queue may be this many times as long as the detector allows, so that each of
+     * many callers has a place in it.
+     */
+    private static final int CROWD_FACTOR = 10;
+
+    /** A further condition for an attempt to begin. It is asked with the queue's lock. */
+    public interface Gate {
+        Gate OPEN = (nowNanos, wake) -> true;
+
+        /**
+         * Returns whether an attempt may begin. If not, it runs {@code wake} later, without the
+         * lock.
+         */
+        boolean tryPass(long nowNanos, Runnable wake);
+    }
+
     private final class Attempt {
+        final long caller;
         final Supplier<CompletionStage<T>> start;
         final int bytes;
         final long arrivedNanos = nanoTime.getAsLong();
@@ -36,7 +55,8 @@ public final class AdmissionQueue<T> {
         /** The window that counts it, once it has begun. */
         @Nullable SendWindow sentIn;
 
-        Attempt(Supplier<CompletionStage<T>> start, int bytes) {
+        Attempt(long caller, Supplier<CompletionStage<T>> start, int bytes) {
+            this.caller = caller;
             this.start = start;
             this.bytes = bytes;
         }
@@ -50,13 +70,15 @@ public final class AdmissionQueue<T> {
     private final ConsensusEngine engine;
     private final LongSupplier nanoTime;
     private final EngineLimits limits;
+    private final Gate gate;
+    private final Runnable wake = this::wake;
     private final BiPredicate<T, @Nullable Throwable> wasApplied;
 
     // The following fields are guarded by this.
     private SendWindow window;
     private final OverloadDetector detector;
     private final PendingLimit pending;
-    private final Deque<Attempt> waiting = new ArrayDeque<>();
+    private final FairQueue<Attempt> waiting = new FairQueue<>(attempt -> attempt.caller);
     private boolean isDraining;
 
     /**
@@ -66,11 +88,13 @@ public final class AdmissionQueue<T> {
             ConsensusEngine engine,
             EngineLimits limits,
             PendingLimit pending,
+            Gate gate,
             LongSupplier nanoTime,
             BiPredicate<T, @Nullable Throwable> wasApplied) {
         this.engine = engine;
         this.nanoTime = nanoTime;
         this.limits = limits;
+        this.gate = gate;
         this.wasApplied = wasApplied;
         this.window = new SendWindow(engine);
         this.detector = new OverloadDetector(limits.proposalTimeout(), nanoTime);
@@ -82,10 +106,15 @@ public final class AdmissionQueue<T> {
      * fails with {@link ConsensusError.Overloaded}.
      */
     public CompletionStage<T> pass(int bytes, Supplier<CompletionStage<T>> start) {
-        Attempt attempt = new Attempt(start, bytes);
+        return pass(0, bytes, start);
+    }
+
+    /** As the other method, for one of several callers, who get equal shares in an overload. */
+    public CompletionStage<T> pass(long caller, int bytes, Supplier<CompletionStage<T>> start) {
+        Attempt attempt = new Attempt(caller, start, bytes);
         synchronized (this) {
             ConsensusError refusal =
-                    detector.admits(waiting.size())
+                    isBelowShare(caller) || detector.admits(waiting.size())
                             ? pending.add(bytes)
                             : PendingLimit.overloaded(detector);
             if (refusal != null) {
@@ -93,7 +122,7 @@ public final class AdmissionQueue<T> {
                 return CompletableFuture.failedStage(refusal.asException());
             }
             if (isDraining || !waiting.isEmpty() || !hasRoom(attempt.arrivedNanos)) {
-                waiting.addLast(attempt);
+                waiting.add(attempt);
                 return attempt.result;
             }
             attempt.enter(window);
@@ -102,15 +131,27 @@ public final class AdmissionQueue<T> {
         return attempt.result;
     }
 
-    /** As {@link SendWindow#onResult}. */
+    private boolean isBelowShare(long caller) {
+        return !waiting.isEmpty()
+                && waiting.size() < CROWD_FACTOR * (long) detector.lengthMax()
+                && waiting.sizeOf(caller) < waiting.shareOf(detector.lengthMax());
+    }
+
+    /** Records the size of a result, which its session keeps until it is acknowledged. */
     public synchronized void onResult(int bytes) {
-        window.onResult(bytes);
+        window.results().onResult(bytes);
     }
 
     /** Stops counting the attempts in flight, which a former leader may never answer. */
     public void onLeaderChanged() {
         synchronized (this) {
             window = new SendWindow(engine);
+        }
+        wake();
+    }
+
+    private void wake() {
+        synchronized (this) {
             if (isDraining) {
                 return;
             }
@@ -121,7 +162,7 @@ public final class AdmissionQueue<T> {
 
     private boolean hasRoom(long nowNanos) {
         window.refresh();
-        return window.hasRoom(nowNanos);
+        return window.hasRoom(nowNanos) && gate.tryPass(nowNanos, wake);
     }
 
     private void begin(Attempt attempt) {
@@ -171,17 +212,17 @@ public final class AdmissionQueue<T> {
     }
 
     private long waitedNanos(long nowNanos) {
-        return waiting.isEmpty() ? 0 : nowNanos - waiting.getFirst().arrivedNanos;
+        return waiting.isEmpty() ? 0 : nowNanos - waiting.oldest().arrivedNanos;
     }
 
-    /** Removes the newest attempts, and those that have waited for their whole timeout. */
-    private List<Attempt> takeRefused(int newest, long nowNanos) {
+    /** Removes an excess of attempts, and those that have waited for their whole timeout. */
+    private List<Attempt> takeRefused(int excess, long nowNanos) {
         List<Attempt> refused = new ArrayList<>();
-        while (refused.size() < newest) {
-            refused.add(waiting.removeLast());
+        if (excess > 0) {
+            refused.addAll(waiting.removeExcess(excess, CROWD_FACTOR * detector.lengthMax()));
         }
         while (waitedNanos(nowNanos) >= limits.proposalTimeout().toNanos()) {
-            refused.add(waiting.removeFirst());
+            refused.add(waiting.removeOldest());
         }
         refused.forEach(each -> pending.remove(each.bytes));
         return refused;
@@ -199,7 +240,10 @@ public final class AdmissionQueue<T> {
         if (!isDraining) {
             return null;
         }
-        waiting.getFirst().enter(window);
-        return waiting.removeFirst();
+        Attempt next =
+                waiting.removeNext(
+                        Math.min(TURN_LENGTH_MAX, waiting.shareOf(detector.lengthMax())));
+        next.enter(window);
+        return next;
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.runtime.admission;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.support.ApplyCost;
 import io.quorate.api.support.RateWindow;
+import io.quorate.api.support.ResultWindow;
 import java.time.Duration;
 
 /**
@@ -21,15 +22,11 @@ public final class SendWindow {
     private static final int COMMANDS_MAX = 12_288;
 
     private static final int BYTES_MIN = 2 << 20;
-    private static final int RESULT_BYTES_MAX = 16 << 20;
-
-    /** The results over which their size is averaged. */
-    private static final int RESULTS_AVERAGED = 16;
 
     private final ConsensusEngine engine;
     private final RateWindow commands = new RateWindow(Duration.ofSeconds(1));
     private final RateWindow bytes = new RateWindow(Duration.ofSeconds(2));
-    private int resultBytes;
+    private final ResultWindow results = new ResultWindow();
 
     private int size = COMMANDS_MAX;
     private long floor = COMMANDS_MIN;
@@ -51,7 +48,7 @@ public final class SendWindow {
     /** Whether another command may be sent. An empty window always has room. */
     public boolean hasRoom(long nowNanos) {
         return commands.inFlight() < size
-                && commands.inFlight() * resultBytes < RESULT_BYTES_MAX
+                && results.hasRoom(commands.inFlight())
                 && commands.hasRoom(floor, nowNanos)
                 && bytes.hasRoom(BYTES_MIN, nowNanos);
     }
@@ -61,9 +58,8 @@ public final class SendWindow {
         bytes.onSent(commandBytes);
     }
 
-    /** Records the size of a result, which sessions keep until it is acknowledged. */
-    public void onResult(int bytesOfResult) {
-        resultBytes += (bytesOfResult - resultBytes) / RESULTS_AVERAGED;
+    public ResultWindow results() {
+        return results;
     }
 
     public void onSucceeded(int commandBytes, long nowNanos) {

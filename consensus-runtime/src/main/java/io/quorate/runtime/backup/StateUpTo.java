@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.support.ShortBatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
@@ -153,7 +154,7 @@ final class StateUpTo implements StateMachine {
     private void flush(List<Decision> admitted) {
         if (!admitted.isEmpty()) {
             if (appliesCommands) {
-                state.apply(List.copyOf(admitted));
+                ShortBatch.replay(state, List.copyOf(admitted));
             }
             position = admitted.get(admitted.size() - 1).position();
             admitted.clear();

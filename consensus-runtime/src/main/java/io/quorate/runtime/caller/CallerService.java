@@ -16,6 +16,7 @@ import io.quorate.api.PlaceGoneException;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.api.VersionedStateMachine;
@@ -128,6 +129,29 @@ public final class CallerService {
 
     public CompletionStage<?> closeSession(String user, String session) {
         return answer(() -> sessions.callers().close(user, session));
+    }
+
+    public CompletionStage<?> acknowledge(String user, String session, long sequence) {
+        return answer(() -> sessions.callers().acknowledge(user, session, sequence));
+    }
+
+    /**
+     * Completes once it shows that calls are worth waiting for here: this replica leads, or has
+     * caught up with the leader. A leader that is cut off or stalled gives up its role by itself.
+     */
+    public CompletionStage<?> probe() {
+        return answer(() ->
+                engine.status().leading()
+                        ? CompletableFuture.completedStage(true)
+                        : engine.read(ReadMode.LINEARIZABLE)
+                                .thenApply(CallerService::requireServed));
+    }
+
+    private static boolean requireServed(ReadResult read) {
+        if (read instanceof ReadResult.Refused refused) {
+            throw refused.error().asException();
+        }
+        return true;
     }
 
     public CompletionStage<Positioned<EncodedResult>> submit(String user, CallerCommand call) {

@@ -176,7 +176,7 @@ final class GenerationMachine implements StateMachine, Holding, InitialData.Sour
 
     /** The position of the last decision that was applied, or else {@code before}. */
     private static long lastOf(List<Decision> decisions, Applied applied, long before) {
-        int count = applied.release() == null ? decisions.size() : applied.results().size();
+        int count = Math.min(decisions.size(), applied.results().size());
         return count == 0 ? before : decisions.get(count - 1).position();
     }
 

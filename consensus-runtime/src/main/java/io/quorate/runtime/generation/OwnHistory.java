@@ -4,6 +4,7 @@ import io.quorate.api.Decision;
 import io.quorate.api.LogFormat;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.StateMachine;
+import io.quorate.runtime.support.ShortBatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -83,7 +84,10 @@ public final class OwnHistory {
                         new GenerationMachine(
                                 state, log.generation(), Survivors.IGNORED, state.lastApplied());
                 log.forEachBatch(
-                        reached, end, formatOf(log), batch -> machine.apply(filter.apply(batch)));
+                        reached,
+                        end,
+                        formatOf(log),
+                        batch -> ShortBatch.replay(machine, filter.apply(batch)));
             }
             reached = end;
         }

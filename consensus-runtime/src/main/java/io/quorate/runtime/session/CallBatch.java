@@ -66,6 +66,7 @@ final class CallBatch {
 
     private Bytes encode(long sequence, Submission submission, Route route) {
         SessionCommand.Key key = submission.key();
+        CallRules rules = route.rules();
         Bytes call =
                 new SessionCommand.Call(
                                 view.timestamp().orElse(0),
@@ -76,7 +77,8 @@ final class CallBatch {
                                         ? null
                                         : key.asSent(view.possibleJumpMillis(), route.keysMax()),
                                 submission.command(),
-                                route.mayOrder())
+                                rules.include(CallRules.ORDERED),
+                                rules.include(CallRules.BOUNDED))
                         .encode();
         return ContextCommand.Requiring.wrap(submission.requiredVersion(), call);
     }

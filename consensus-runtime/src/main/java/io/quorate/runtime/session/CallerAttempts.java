@@ -34,7 +34,14 @@ final class CallerAttempts {
     private static final int RUN_BYTES_MAX = 256 << 10;
 
     /** An outcome, and the position at which this replica has applied it. */
-    record Applied(long position, Outcome outcome) {}
+    record Applied(long position, Outcome outcome) {
+
+        /** Whether the command has not run, and holds up the ordered ones behind it. */
+        boolean isPutOff() {
+            return outcome.kind() == Outcome.Kind.OUT_OF_ORDER
+                    || outcome.kind() == Outcome.Kind.DEFERRED;
+        }
+    }
 
     /** The sequence number is 0 for the opening and the closing of a session. */
     private record Id(long session, long sequence) {}

@@ -46,6 +46,7 @@ public final class CallerRelay {
     private final CallerShare queries;
     private final CallerShare sessionless;
     private final SessionTickets tickets = new SessionTickets();
+    private final CallerOrder order = new CallerOrder();
     private final AtomicBoolean isClosingExcess = new AtomicBoolean();
     private volatile boolean knowsHistory;
 
@@ -105,7 +106,7 @@ public final class CallerRelay {
                                         timeout + view.possibleJumpMillis(),
                                         tag)
                                 .encode();
-        return admit(true, 0, () -> attempts.send(tag, 0, 0, open))
+        return admit(tag, true, 0, () -> attempts.send(tag, 0, 0, open))
                 .thenApply(applied -> {
                     if (applied.outcome().kind() != Outcome.Kind.OPENED) {
                         throw new ConsensusError.Overloaded(
@@ -120,7 +121,7 @@ public final class CallerRelay {
     public CompletionStage<?> close(String user, String ticket) {
         long session = tickets.sessionOf(user, ticket);
         check(null, Bytes.EMPTY);
-        return admit(false, 0, () -> sendClose(session))
+        return admit(session, false, 0, () -> sendClose(session))
                 .handle((closed, failure) -> {
                     if (failure != null
                             && CallerFailure.of(failure).code()
@@ -129,6 +130,24 @@ public final class CallerRelay {
                     }
                     return true;
                 });
+    }
+
+    /** Lets the group forget a session's results up to a number. */
+    public CompletionStage<?> acknowledge(String user, String ticket, long sequence) {
+        long session = tickets.sessionOf(user, ticket);
+        if (sequence < 1 || sequence > SEQUENCE_MAX) {
+            throw invalid(
+                    "acknowledged is from 1 to %d, not %s",
+                    SEQUENCE_MAX, Long.toUnsignedString(sequence));
+        }
+        check(null, Bytes.EMPTY);
+        Function<Route.View, Bytes> encoder =
+                view ->
+                        SessionCommand.Call.acknowledgement(
+                                        view.timestamp().orElseThrow(), session, sequence)
+                                .encode();
+        // It bypasses the queue, since the commands there may wait for the room that it makes.
+        return whenSupported(false, () -> attempts.send(session, sequence, 0, encoder));
     }
 
     private CompletionStage<Applied> sendClose(long session) {
@@ -193,6 +212,7 @@ public final class CallerRelay {
                                 requiredVersion, encode(session, key, call, view));
         Supplier<CompletionStage<Applied>> send =
                 () -> {
+                    order.check(session, call);
                     limitKeptResults();
                     return attempts.send(session, call.sequence(), bytes, encoder)
                             .whenComplete((applied, failure) -> closeExcess());
@@ -200,7 +220,15 @@ public final class CallerRelay {
         int awaited = versioning.awaitedBy(call.command(), requiredVersion);
         Supplier<CompletionStage<Applied>> checked =
                 () -> versioning.whenDecodable(call.command(), send);
-        return admit(false, bytes, () -> versioning.whenAllowed(awaited, checked))
+        return order.pass(
+                        session,
+                        call,
+                        () ->
+                                admit(
+                                        session,
+                                        false,
+                                        bytes,
+                                        () -> versioning.whenAllowed(awaited, checked)))
                 .thenCompose(applied -> positioned(resultOf(applied.outcome(), key), applied));
     }
 
@@ -213,24 +241,37 @@ public final class CallerRelay {
                         call.acknowledged(),
                         key == null ? null : key.asSent(view.possibleJumpMillis(), route.keysMax()),
                         call.command(),
-                        call.isOrdered())
+                        call.isOrdered(),
+                        isBounded())
                 .encode();
     }
 
-    private CompletionStage<Applied> admit(
-            boolean isOpening, int bytes, Supplier<CompletionStage<Applied>> send) {
-        return queue.pass(
-                bytes,
-                () ->
-                        support.isReady()
-                                ? send.get()
-                                : support.await(isOpening).thenCompose(ok -> send.get()));
+    private boolean isBounded() {
+        return route.rules().include(CallRules.BOUNDED);
     }
 
-    /** Callers that never acknowledge would otherwise fill the heap of every replica. */
+    private CompletionStage<Applied> admit(
+            long session, boolean isOpening, int bytes, Supplier<CompletionStage<Applied>> send) {
+        return queue.pass(session, bytes, () -> whenSupported(isOpening, send));
+    }
+
+    private CompletionStage<Applied> whenSupported(
+            boolean isOpening, Supplier<CompletionStage<Applied>> send) {
+        return support.isReady()
+                ? send.get()
+                : support.await(isOpening).thenCompose(ok -> send.get());
+    }
+
+    /**
+     * Beside a member of release 0.6.0, no call is bounded, and callers that never acknowledge
+     * would fill the heap of every replica.
+     */
     private void closeExcess() {
         long excess = table.excessSession();
-        if (excess != 0 && support.isReady() && isClosingExcess.compareAndSet(false, true)) {
+        if (excess != 0
+                && !isBounded()
+                && support.isReady()
+                && isClosingExcess.compareAndSet(false, true)) {
             sendClose(excess)
                     .whenComplete((closed, failure) -> {
                         isClosingExcess.set(false);
@@ -243,7 +284,7 @@ public final class CallerRelay {
 
     private void limitKeptResults() {
         closeExcess();
-        if (table.isFull()) {
+        if (table.isFull() && !isBounded()) {
             throw new ConsensusError.Overloaded(
                             "the size of the results that clients have not acknowledged",
                             2 * CallerSessions.KEPT_BYTES_MAX)
@@ -264,6 +305,13 @@ public final class CallerRelay {
         if (kind == Outcome.Kind.OUT_OF_ORDER) {
             throw CallerFailure.unknown(
                     CallerFailure.Code.OUT_OF_ORDER, "the command before this one is missing");
+        }
+        if (kind == Outcome.Kind.DEFERRED) {
+            ConsensusError full =
+                    new ConsensusError.Overloaded(
+                            "the size of the results that clients have not acknowledged",
+                            KeptResults.CALLERS_BYTES_MAX);
+            throw new CallerFailure(CallerFailure.Code.OVERLOADED, full.message(), full, true);
         }
         if (kind == Outcome.Kind.SHED) {
             // The one code by which clients know an overload that their session has recorded.

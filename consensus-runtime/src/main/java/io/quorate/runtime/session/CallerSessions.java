@@ -10,7 +10,10 @@ import io.quorate.runtime.Invariant;
  */
 final class CallerSessions {
 
-    /** Above this, sessions are closed; above twice this, calls are refused until they are. */
+    /**
+     * While calls are not bounded: above this, sessions are closed; above twice this, calls are
+     * refused until they are.
+     */
     static final long KEPT_BYTES_MAX = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 8);
 
     /** Hears of the callers' sessions, on the apply thread. */
@@ -35,6 +38,7 @@ final class CallerSessions {
 
     private volatile long excessSession;
     private volatile boolean isFull;
+    private volatile boolean isRoomShort;
 
     CallerSessions(SessionTable sessions, SessionRows rows) {
         this.sessions = sessions;
@@ -111,6 +115,9 @@ final class CallerSessions {
 
     private void measure() {
         long kept = sessions.callerBytes();
+        if (isRoomShort != (kept >= KeptResults.SHORT_BYTES)) {
+            isRoomShort = kept >= KeptResults.SHORT_BYTES;
+        }
         if (kept > KEPT_BYTES_MAX || excessSession != 0) {
             isFull = kept > 2 * KEPT_BYTES_MAX;
             if (kept <= KEPT_BYTES_MAX) {
@@ -124,6 +131,11 @@ final class CallerSessions {
     /** The session to close, since too many results are kept; else 0. Any thread may call this. */
     long excessSession() {
         return excessSession;
+    }
+
+    /** Whether further calls would probably be deferred. Any thread may call this. */
+    boolean isRoomShort() {
+        return isRoomShort;
     }
 
     /** Whether calls must be refused. Any thread may call this. */

@@ -1,8 +1,8 @@
 package io.quorate.runtime.session;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.api.session.SequenceWindow;
+import io.quorate.api.support.ResultWindow;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.admission.SendWindow;
 import io.quorate.runtime.forward.Run;
@@ -25,9 +25,6 @@ final class ClientSession {
      * transport's queues.
      */
     private static final long BYTES_MAX = 16 << 20;
-
-    /** An idle session leaves results of up to this size with the group. */
-    private static final long KEPT_BYTES_MAX = 16 << 10;
 
     private final long id;
     private final SequenceWindow<Submission> inFlight = new SequenceWindow<>(0);
@@ -110,7 +107,8 @@ final class ClientSession {
             Submission next = unanswered(sent + 1);
             if (next != null
                     && (next.isOver(view.atNanos())
-                            || !next.retry().isDue(view.leader(), view.atNanos()))) {
+                            || !next.retry().isDue(view.leader(), view.atNanos())
+                            || !window.results().hasRoom(sent - acknowledged()))) {
                 return 0;
             }
             sent++;
@@ -154,7 +152,7 @@ final class ClientSession {
     }
 
     boolean needsAcknowledgement() {
-        return isIdle() && keptBytes > KEPT_BYTES_MAX;
+        return isIdle() && keptBytes > ResultWindow.IDLE_BYTES_MAX;
     }
 
     /** A call without effect that lets the group forget large results, if no command will do so. */
@@ -167,14 +165,13 @@ final class ClientSession {
                 Run.of(
                         id,
                         last,
-                        new SessionCommand.Call(confirmedMillis, id, last, last, null, Bytes.EMPTY)
-                                .encode()));
+                        SessionCommand.Call.acknowledgement(confirmedMillis, id, last).encode()));
     }
 
     /** Removes a command that has its final outcome. */
     void finish(long sequence, int outcomeBytes, long nowNanos) {
         keptBytes += outcomeBytes;
-        window.onResult(outcomeBytes);
+        window.results().onResult(outcomeBytes);
         window.onSucceeded(take(sequence), nowNanos);
     }
 

@@ -5,10 +5,12 @@ import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
 import io.quorate.api.session.SessionTable;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.support.ShortBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -18,9 +20,9 @@ import java.util.stream.Stream;
  * <p>Invariant: the sessions and idempotency keys depend on the applied commands alone, not on
  * their batching. Only the apply thread changes them.
  *
- * <p>An in-memory state machine receives the {@linkplain SessionCommand.Call calls} of one {@link
- * Run} as one batch. A call with an idempotency key is executed alone, because the next call may
- * have the same key.
+ * <p>A typed state machine in memory receives the {@linkplain SessionCommand.Call calls} of one
+ * {@link Run} as one batch. A call with an idempotency key is executed alone, because the next call
+ * may have the same key.
  */
 final class Deduplicator {
 
@@ -31,8 +33,16 @@ final class Deduplicator {
 
     /** The application's state. */
     interface State {
-        /** Applies the application's commands, and returns their results. */
-        List<Bytes> execute(List<Decision> decisions);
+        /**
+         * Applies the application's commands, and returns their results. The command with which
+         * these reach {@code bytesMax} is the last, and the first one always runs.
+         */
+        List<Bytes> execute(List<Decision> decisions, long bytesMax);
+
+        /** As {@link #execute}, for commands without a session, which may also all run. */
+        default List<Bytes> executePlain(List<Decision> decisions, long bytesMax) {
+            return execute(decisions, bytesMax);
+        }
 
         /** Is called when the group gets its first rows, before any later command is executed. */
         default void onFirstRows(long position) {}
@@ -41,10 +51,11 @@ final class Deduplicator {
     private final SessionRows rows;
     private final Listener listener;
     private final LongConsumer onBlank;
-    private LongConsumer onOrderedCall = position -> {};
+    private ObjLongConsumer<CallRules> onRules = (rules, position) -> {};
     private final SessionTable sessions = new SessionTable(SessionCommand.WINDOW_SIZE);
     private final IdempotencyKeys keys;
     private final CallerSessions callers;
+    private final KeptResults kept;
     private final ReplicatedContext context;
 
     /**
@@ -52,6 +63,9 @@ final class Deduplicator {
      * session is opened or version is recorded. A copy for other threads to read.
      */
     private volatile long timeMillis;
+
+    /** The limit of the results of the batch that is being applied. */
+    private long batchBytesMax;
 
     private volatile boolean hasPlainCommands;
     private volatile boolean hasOpenedSession;
@@ -66,12 +80,13 @@ final class Deduplicator {
         this.listener = listener;
         this.keys = new IdempotencyKeys(rows);
         this.callers = new CallerSessions(sessions, rows);
+        this.kept = new KeptResults(sessions, rows);
         this.context = new ReplicatedContext(machine, rows, this::timeMillis);
     }
 
-    /** Sets who receives the positions of ordered calls. Call it before anything is applied. */
-    void setOrderListener(LongConsumer receiver) {
-        onOrderedCall = receiver;
+    /** Sets who hears of ordered or bounded calls. Call it before anything is applied. */
+    void setRulesListener(ObjLongConsumer<CallRules> receiver) {
+        onRules = receiver;
     }
 
     ReplicatedContext context() {
@@ -116,13 +131,10 @@ final class Deduplicator {
         }
     }
 
-    /** Applies decisions, and returns their results. */
+    /** Applies decisions, and returns their results, which may be those of a {@link ShortBatch}. */
     List<Bytes> apply(List<Decision> decisions, State state) {
-        List<Bytes> results = new ArrayList<>(decisions.size());
-        while (results.size() < decisions.size()) {
-            results.addAll(applyPrefix(decisions.subList(results.size(), decisions.size()), state));
-        }
-        return results;
+        batchBytesMax = ShortBatch.resultBytesMax();
+        return ShortBatch.inSteps(decisions, batchBytesMax, rest -> applyPrefix(rest, state));
     }
 
     /**
@@ -132,7 +144,8 @@ final class Deduplicator {
         Decision first = decisions.get(0);
         if (!SessionCommand.isMarked(first.command())) {
             onPlainCommands();
-            return resultsOf(decisions.subList(0, SessionCommand.countPlain(decisions)), state);
+            List<Decision> plain = decisions.subList(0, SessionCommand.countPlain(decisions));
+            return checked(state.executePlain(plain, batchBytesMax), plain, batchBytesMax);
         }
         if (RejectedCommand.isOne(first.command())) {
             RejectedCommand rejected = RejectedCommand.decode(first.command());
@@ -144,8 +157,8 @@ final class Deduplicator {
         }
         SessionCommand command = SessionCommand.decode(first.command());
         if (command instanceof SessionCommand.Call call) {
-            if (call.isOrdered()) {
-                onOrderedCall.accept(first.position());
+            if (CallRules.of(call) != CallRules.PLAIN) {
+                onRules.accept(CallRules.of(call), first.position());
             }
             List<Bytes> outcomes = call(call, decisions, state);
             for (int i = 0; i < outcomes.size(); i++) {
@@ -267,7 +280,12 @@ final class Deduplicator {
                 decision.position(),
                 call.session());
         advance(call.timeMillis());
-        SessionTable.Session session = sessions.renew(call.session(), call.acknowledged(), rows);
+        // A bounded call renews its session only if it runs, or retries would keep results for
+        // ever.
+        SessionTable.Session session =
+                call.isBounded()
+                        ? sessions.acknowledge(call.session(), call.acknowledged(), rows)
+                        : sessions.renew(call.session(), call.acknowledged(), rows);
         if (session == null) {
             return List.of(Outcome.of(Outcome.Kind.SESSION_EXPIRED).encode());
         }
@@ -281,6 +299,14 @@ final class Deduplicator {
         if (call.isOrdered() && !isNext(call, session)) {
             return List.of(Outcome.of(Outcome.Kind.OUT_OF_ORDER).encode());
         }
+        long room = ShortBatch.UNLIMITED;
+        if (call.isBounded()) {
+            room = kept.makeRoom(session, call.sequence());
+            if (room <= 0) {
+                return List.of(Outcome.of(Outcome.Kind.DEFERRED).encode());
+            }
+            sessions.renew(call.session(), call.acknowledged(), rows);
+        }
         SessionCommand.Key key = call.key();
         List<Bytes> outcomes;
         if (context.skipped().sheds(decision.position())
@@ -289,7 +315,10 @@ final class Deduplicator {
         } else if (key == null) {
             outcomes =
                     executeRun(
-                            call, decisions.subList(0, runLength(call, session, decisions)), state);
+                            call,
+                            decisions.subList(0, runLength(call, session, decisions)),
+                            room,
+                            state);
         } else {
             outcomes = List.of(executeOnce(key, SessionCommand.Call.unwrap(decision, key), state));
         }
@@ -324,20 +353,26 @@ final class Deduplicator {
 
     /**
      * Executes the calls of one {@link Run}, which differ only in their sequence numbers and their
-     * commands.
+     * commands. It ends before a call that may lack room, which is then judged by itself.
      */
-    private List<Bytes> executeRun(SessionCommand.Call first, List<Decision> run, State state) {
-        // Call advance() once for each call in the run; that is already done for the first. Each
-        // advance() removes a few expired sessions and idempotency keys, and the resulting state
-        // must not depend on batching.
-        for (int i = 1; i < run.size(); i++) {
-            advance(first.timeMillis());
-        }
+    private List<Bytes> executeRun(
+            SessionCommand.Call first, List<Decision> run, long room, State state) {
         List<Decision> commands = new ArrayList<>(run.size());
         for (Decision decision : run) {
             commands.add(SessionCommand.Call.unwrap(decision, null));
         }
-        return execute(commands, state);
+        long certainRoom =
+                first.isBounded()
+                        ? room - (long) run.size() * KeptResults.OVERHEAD_BYTES_MAX
+                        : room;
+        List<Bytes> outcomes = execute(commands, Math.min(certainRoom, batchBytesMax), state);
+        // Call advance() once for each call that has run; that is already done for the first. Each
+        // advance() removes a few expired sessions and idempotency keys, and the resulting state
+        // must not depend on batching.
+        for (int i = 1; i < outcomes.size(); i++) {
+            advance(first.timeMillis());
+        }
+        return outcomes;
     }
 
     private Bytes executeOnce(SessionCommand.Key key, Decision decision, State state) {
@@ -345,22 +380,26 @@ final class Deduplicator {
                 key,
                 decision.command(),
                 sessions.nowMillis(),
-                () -> execute(List.of(decision), state).get(0));
+                () -> execute(List.of(decision), batchBytesMax, state).get(0));
     }
 
     /** Executes the application's commands, and returns their encoded outcomes. */
-    private static List<Bytes> execute(List<Decision> decisions, State state) {
+    private static List<Bytes> execute(List<Decision> decisions, long bytesMax, State state) {
         List<Bytes> outcomes = new ArrayList<>(decisions.size());
-        for (Bytes result : resultsOf(decisions, state)) {
+        for (Bytes result : checked(state.execute(decisions, bytesMax), decisions, bytesMax)) {
             outcomes.add(Outcome.applied(result).encode());
         }
         return outcomes;
     }
 
-    private static List<Bytes> resultsOf(List<Decision> decisions, State state) {
-        List<Bytes> results = state.execute(decisions);
+    private static List<Bytes> checked(
+            List<Bytes> results, List<Decision> decisions, long bytesMax) {
+        boolean hasEndedEarly =
+                !results.isEmpty()
+                        && results.size() < decisions.size()
+                        && ShortBatch.bytesOf(results) >= bytesMax;
         Invariant.check(
-                results.size() == decisions.size(),
+                results.size() == decisions.size() || hasEndedEarly,
                 "the state machine returned %d results for %d decisions from position %d on",
                 results.size(),
                 decisions.size(),
@@ -421,6 +460,7 @@ final class Deduplicator {
         packedKeys.forEach(keys::load);
         keys.onLoaded();
         callers.onLoaded();
+        kept.onLoaded();
         timeMillis = sessions.nowMillis();
         context.load(stored);
     }

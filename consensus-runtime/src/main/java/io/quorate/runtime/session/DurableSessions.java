@@ -10,6 +10,7 @@ import io.quorate.api.StateSnapshot;
 import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.support.CommandBoundary;
 import io.quorate.api.support.FutureFailure;
+import io.quorate.runtime.support.ShortBatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -95,23 +96,23 @@ final class DurableSessions implements StateMachine {
 
     @Override
     public List<Bytes> apply(List<Decision> decisions) {
-        List<Bytes> results = new ArrayList<>(decisions.size());
-        while (results.size() < decisions.size()) {
-            results.addAll(applyBatch(decisions.subList(results.size(), decisions.size())));
-        }
-        return results;
+        return ShortBatch.inSteps(decisions, ShortBatch.resultBytesMax(), this::applyBatch);
     }
 
     /** Applies as many of the decisions as one commit may have, and returns their results. */
     List<Bytes> applyBatch(List<Decision> decisions) {
         List<Bytes> results = new ArrayList<>(decisions.size());
+        long bytes = 0;
         try {
             do {
                 results.addAll(
                         deduplicator.apply(
                                 List.of(decisions.get(results.size())),
-                                own -> context.execute(own, this::execute)));
-            } while (results.size() < decisions.size() && !endsBefore(decisions, results.size()));
+                                (own, bytesMax) -> context.execute(own, bytesMax, this::execute)));
+                bytes += results.getLast().size();
+            } while (results.size() < decisions.size()
+                    && bytes < ShortBatch.RESULT_BYTES_MAX
+                    && !endsBefore(decisions, results.size()));
             CommandBoundary.reach();
         } catch (ConsensusException e) {
             if (e.error() instanceof ConsensusError.Closed) {

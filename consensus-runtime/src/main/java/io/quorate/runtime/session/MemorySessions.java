@@ -4,7 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.api.TypedStateMachine;
 import io.quorate.api.support.CommandBoundary;
+import io.quorate.runtime.support.ShortBatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -52,10 +54,10 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
         if (SessionCommand.countPlain(decisions) == decisions.size()
                 && !deduplicator.context().skipped().sheds(decisions.get(0).position())) {
             deduplicator.onPlainCommands();
-            return execute(decisions);
+            return executePlain(decisions, ShortBatch.resultBytesMax());
         }
         List<Bytes> results = deduplicator.apply(decisions, this);
-        lastSessionCommand = decisions.get(decisions.size() - 1).position();
+        lastSessionCommand = decisions.get(results.size() - 1).position();
         if (state.lastApplied() < lastSessionCommand) {
             CommandBoundary.reach();
             state.skipTo(lastSessionCommand);
@@ -64,9 +66,30 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
     }
 
     @Override
-    public List<Bytes> execute(List<Decision> decisions) {
+    public List<Bytes> execute(List<Decision> decisions, long bytesMax) {
         CommandBoundary.reach();
-        return deduplicator.context().execute(decisions, state::apply);
+        return deduplicator
+                .context()
+                .execute(decisions, bytesMax, own -> applyToState(own, bytesMax));
+    }
+
+    /** A state machine on plain bytes is promised the batches of the log for its proposals. */
+    @Override
+    public List<Bytes> executePlain(List<Decision> decisions, long bytesMax) {
+        return execute(
+                decisions,
+                state instanceof TypedStateMachine<?, ?> ? bytesMax : ShortBatch.UNLIMITED);
+    }
+
+    /** Only a typed state machine can end a batch, so any other gets one decision at a time. */
+    private List<Bytes> applyToState(List<Decision> decisions, long bytesMax) {
+        if (state instanceof TypedStateMachine<?, ?> typed) {
+            return typed.applyUntilResultsReach(bytesMax, decisions);
+        }
+        return bytesMax == ShortBatch.UNLIMITED
+                ? state.apply(decisions)
+                : ShortBatch.inSteps(
+                        decisions, bytesMax, rest -> state.apply(List.of(rest.getFirst())));
     }
 
     @Override

@@ -179,7 +179,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         firstBlank::isSet,
                         deduplicator.keys().heap()::isUsed);
         clocks.announcements().setUpgrades(deduplicator.context().upgrades().id());
-        rememberOrder();
+        rememberRules();
         listenToCallers();
         StateMachine withSessions =
                 code.get(() -> wrap(state, rows, deduplicator, marker::set, owner));
@@ -257,15 +257,18 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         return isShedding ? SkippedSteps.SHED : suspension;
     }
 
-    /** Once calls are ordered they stay so, also if a member is down when this replica starts. */
-    private void rememberOrder() {
-        PositionMarker first = PositionMarker.firstOrderedCall(context);
-        if (first.isSet()) {
-            clocks.announcements().onOrderBegun();
-        }
-        deduplicator.setOrderListener(position -> {
-            first.set(position);
-            clocks.announcements().onOrderBegun();
+    /** The rules of calls stay, also if a member is down when this replica starts. */
+    private void rememberRules() {
+        Announcements announcements = clocks.announcements();
+        PositionMarker ordered = PositionMarker.firstOrderedCall(context);
+        PositionMarker bounded = PositionMarker.firstBoundedCall(context);
+        announcements.onBegun(ordered.isSet() ? CallRules.ORDERED : CallRules.PLAIN);
+        announcements.onBegun(bounded.isSet() ? CallRules.BOUNDED : CallRules.PLAIN);
+        deduplicator.setRulesListener((rules, position) -> {
+            (rules == CallRules.BOUNDED ? bounded : ordered).set(position);
+            if (!announcements.rules().include(rules)) {
+                announcements.onBegun(rules);
+            }
         });
     }
 
@@ -395,6 +398,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                 engine,
                                 context.limits(),
                                 new PendingLimit(context.limits(), memory),
+                                AdmissionQueue.Gate.OPEN,
                                 lanes::nanoTime,
                                 (result, failure) -> result instanceof ProposalResult.Decided),
                         reads,
@@ -550,11 +554,9 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                 parts.engine,
                                 context.limits(),
                                 new PendingLimit(context.limits(), parts.memory),
+                                new ResultGate(deduplicator.callers(), lanes),
                                 lanes::nanoTime,
-                                (applied, failed) ->
-                                        failed == null
-                                                && applied.outcome().kind()
-                                                        != Outcome.Kind.OUT_OF_ORDER),
+                                (applied, failed) -> failed == null && !applied.isPutOff()),
                         context.limits());
         callers = relay;
         return relay;
@@ -776,7 +778,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
      * @hidden
      */
     public boolean keepsOrder() {
-        return clocks.announcements().mayOrder();
+        return clocks.announcements().rules().include(CallRules.ORDERED);
     }
 
     /**

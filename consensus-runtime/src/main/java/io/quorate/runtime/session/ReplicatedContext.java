@@ -14,7 +14,9 @@ import io.quorate.api.support.CommandBoundary;
 import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.feed.Feed;
+import io.quorate.runtime.host.apply.Holding;
 import io.quorate.runtime.session.TimerTable.Timer;
+import io.quorate.runtime.support.ShortBatch;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -172,34 +174,46 @@ final class ReplicatedContext implements GroupContext {
         return lastTimer;
     }
 
-    /** Lets {@code machine} execute the decisions, but for those that a verdict skips. */
-    List<Bytes> execute(List<Decision> decisions, Function<List<Decision>, List<Bytes>> machine) {
+    /**
+     * Lets {@code machine} execute the decisions, but for those that a verdict skips. It ends as
+     * {@link Deduplicator.State#execute} does, if {@code machine} does so too.
+     */
+    List<Bytes> execute(
+            List<Decision> decisions,
+            long bytesMax,
+            Function<List<Decision>, List<Bytes>> machine) {
         if (skipped.resultAt(decisions.get(0).position()) == null) {
-            return executeAll(decisions, machine);
+            return executeAll(decisions, bytesMax, machine);
         }
-        List<Bytes> results = new ArrayList<>(decisions.size());
-        for (Decision decision : decisions) {
-            Bytes given = skipped.resultAt(decision.position());
-            results.addAll(given == null ? executeAll(List.of(decision), machine) : List.of(given));
-        }
-        return results;
+        return ShortBatch.inSteps(
+                decisions,
+                bytesMax,
+                rest -> {
+                    Bytes given = skipped.resultAt(rest.getFirst().position());
+                    return given == null
+                            ? executeAll(List.of(rest.getFirst()), bytesMax, machine)
+                            : List.of(given);
+                });
     }
 
     /** One by one if the state machine has a context, else as a batch. */
     private List<Bytes> executeAll(
-            List<Decision> decisions, Function<List<Decision>, List<Bytes>> machine) {
+            List<Decision> decisions,
+            long bytesMax,
+            Function<List<Decision>, List<Bytes>> machine) {
         List<Bytes> results =
-                own.isDeclared() ? executeEach(decisions, machine) : machine.apply(decisions);
-        feed.onExecuted(decisions, results);
+                own.isDeclared()
+                        ? ShortBatch.inSteps(
+                                decisions, bytesMax, rest -> executeOne(rest.getFirst(), machine))
+                        : machine.apply(decisions);
+        feed.onExecuted(Holding.applied(decisions, results), results);
         return results;
     }
 
-    private List<Bytes> executeEach(
-            List<Decision> decisions, Function<List<Decision>, List<Bytes>> machine) {
-        List<Bytes> results = new ArrayList<>(decisions.size());
-        for (Decision decision : decisions) {
-            enter(decision.position(), () -> results.addAll(machine.apply(List.of(decision))));
-        }
+    private List<Bytes> executeOne(
+            Decision decision, Function<List<Decision>, List<Bytes>> machine) {
+        List<Bytes> results = new ArrayList<>(1);
+        enter(decision.position(), () -> results.addAll(machine.apply(List.of(decision))));
         return results;
     }
 

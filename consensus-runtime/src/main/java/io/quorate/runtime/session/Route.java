@@ -87,9 +87,9 @@ final class Route {
         return fresh;
     }
 
-    /** See {@link Announcements#mayOrder}. */
-    boolean mayOrder() {
-        return clocks.announcements().mayOrder();
+    /** See {@link Announcements#rules}. */
+    CallRules rules() {
+        return clocks.announcements().rules();
     }
 
     /** The limit of idempotency keys for a command that is sent now. */

@@ -71,7 +71,8 @@ final class SessionProposer {
 
     private void relayTogether(Run commands, Consumer<Run> callback) {
         propose(commands.bodies(), true, Set.of())
-                .thenAccept(results -> callback.accept(commands.answeredBy(outcomesOf(results))))
+                .thenAccept(results ->
+                        callback.accept(commands.answeredBy(outcomesOf(commands, results))))
                 .exceptionally(failure -> {
                     LOG.error("submitted commands have no outcome, and will time out", failure);
                     return null;
@@ -164,10 +165,15 @@ final class SessionProposer {
         return Optional.empty();
     }
 
-    private static List<Bytes> outcomesOf(List<ProposalResult> results) {
+    private static List<Bytes> outcomesOf(Run commands, List<ProposalResult> results) {
+        // The replica of a remote caller takes the results from its own state machine.
+        boolean needsResults = !CallerIds.isSession(commands.session());
         List<Bytes> outcomes = new ArrayList<>(results.size());
         for (ProposalResult result : results) {
-            outcomes.add(outcomeOf(result));
+            outcomes.add(
+                    needsResults || !(result instanceof ProposalResult.Decided)
+                            ? outcomeOf(result)
+                            : Bytes.EMPTY);
         }
         return outcomes;
     }

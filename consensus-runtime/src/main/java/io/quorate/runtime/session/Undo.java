@@ -14,6 +14,7 @@ import io.quorate.api.support.Spool;
 import io.quorate.api.support.SpoolFolder;
 import io.quorate.runtime.platform.ProcessCrash;
 import io.quorate.runtime.support.Attempt;
+import io.quorate.runtime.support.ShortBatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Invariant: the layers above never see the state go back. Within {@link #during}, a batch with
  * a failure only returns fewer results: those of the decisions before the failed one. So does a
- * batch that a store commits early.
+ * batch that a store commits early, and a {@link ShortBatch}.
  *
  * @hidden
  */
@@ -217,7 +218,9 @@ public final class Undo implements StateMachine {
 
     /** A store may fail at these too, as on a full disk. In memory, queries may have seen them. */
     private List<Bytes> applyAgain(List<Decision> earlier) {
-        return sessions instanceof DurableSessions ? apply(earlier) : sessions.apply(earlier);
+        return sessions instanceof DurableSessions
+                ? apply(earlier)
+                : ShortBatch.inSteps(earlier, ShortBatch.UNLIMITED, sessions::apply);
     }
 
     private static ConsensusException notUndone(Step step, Throwable cause, Throwable trouble) {

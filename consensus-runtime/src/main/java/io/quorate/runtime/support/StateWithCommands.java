@@ -65,14 +65,12 @@ public final class StateWithCommands {
                 bytes += Long.BYTES + decision.command().size();
             }
             if (bytes >= BATCH_BYTES_MAX) {
-                state.apply(batch);
+                ShortBatch.replay(state, batch);
                 batch = new ArrayList<>();
                 bytes = 0;
             }
         }
-        if (!batch.isEmpty()) {
-            state.apply(batch);
-        }
+        ShortBatch.replay(state, batch);
     }
 
     private static Bytes readCommand(DataInputStream in) throws IOException {

@@ -7,6 +7,7 @@ import io.quorate.api.StateSnapshot;
 import io.quorate.runtime.host.apply.Holding;
 import io.quorate.runtime.host.apply.InitialData;
 import io.quorate.runtime.session.Undo;
+import io.quorate.runtime.support.ShortBatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -42,7 +43,7 @@ final class VerdictGate implements StateMachine, Holding, InitialData.Source {
         List<Bytes> results = List.of();
         if (count > 0) {
             List<Decision> marked = permit.docket().mark(decisions.subList(0, count));
-            results = undo.during(() -> state.apply(marked));
+            results = undo.during(() -> ShortBatch.apply(state, marked));
             publish();
             Undo.Failure failure = undo.failure();
             if (failure != null) {

@@ -20,6 +20,7 @@ class AdmissionQueueTest {
                     null,
                     EngineLimits.DEFAULT,
                     new PendingLimit(EngineLimits.DEFAULT, memory),
+                    AdmissionQueue.Gate.OPEN,
                     () -> now,
                     (result, failure) -> result);
     private final Deque<CompletableFuture<Boolean>> inFlight = new ArrayDeque<>();

@@ -70,7 +70,8 @@ final class RandomLog {
                                 acknowledged,
                                 key,
                                 Bytes.utf8("c" + sequence),
-                                (session + time) % 3 == 0)
+                                (session + time) % 3 == 0,
+                                (session + time) % 4 < 2)
                         .encode());
     }
 

@@ -50,6 +50,7 @@ class SessionFormatsTest {
                             acknowledged,
                             key,
                             body(),
+                            random.nextBoolean(),
                             random.nextBoolean());
             Bytes encoded = call.encode();
 

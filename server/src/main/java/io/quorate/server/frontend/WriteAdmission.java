@@ -39,6 +39,7 @@ final class WriteAdmission {
                         group.engine(),
                         limits,
                         new PendingLimit(limits),
+                        AdmissionQueue.Gate.OPEN,
                         group.node().scheduler()::nanoTime,
                         (reply, failure) ->
                                 failure == null || wasApplied(KvFailure.of(failure).detail()));

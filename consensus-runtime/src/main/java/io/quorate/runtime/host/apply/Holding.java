@@ -3,7 +3,9 @@ package io.quorate.runtime.host.apply;
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
+import io.quorate.runtime.support.ShortBatch;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +39,14 @@ public interface Holding {
 
     /** {@link #applyUntilHeld} for any state machine. */
     static Applied apply(StateMachine state, List<Decision> decisions) {
-        return state instanceof Holding holding
-                ? holding.applyUntilHeld(decisions)
-                : new Applied(state.apply(decisions), null);
+        if (state instanceof Holding holding) {
+            return holding.applyUntilHeld(decisions);
+        }
+        List<Bytes> results = ShortBatch.apply(state, decisions);
+        return new Applied(
+                results,
+                ShortBatch.hasEndedEarly(decisions, results)
+                        ? CompletableFuture.completedStage(true)
+                        : null);
     }
 }

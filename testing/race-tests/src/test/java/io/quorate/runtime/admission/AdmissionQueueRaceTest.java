@@ -35,6 +35,7 @@ class AdmissionQueueRaceTest {
                                     engine,
                                     EngineLimits.DEFAULT,
                                     new PendingLimit(EngineLimits.DEFAULT),
+                                    AdmissionQueue.Gate.OPEN,
                                     () -> 0,
                                     (result, failure) -> true);
                     List<CompletionStage<?>> results = new CopyOnWriteArrayList<>();
