@@ -17,6 +17,8 @@ import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
 import io.quorate.api.session.CallerFailure;
+import io.quorate.group.v1.AcknowledgeReply;
+import io.quorate.group.v1.AcknowledgeRequest;
 import io.quorate.group.v1.CloseSessionReply;
 import io.quorate.group.v1.CloseSessionRequest;
 import io.quorate.group.v1.FeedEntry;
@@ -25,6 +27,8 @@ import io.quorate.group.v1.MembersReply;
 import io.quorate.group.v1.MembersRequest;
 import io.quorate.group.v1.OpenSessionReply;
 import io.quorate.group.v1.OpenSessionRequest;
+import io.quorate.group.v1.ProbeReply;
+import io.quorate.group.v1.ProbeRequest;
 import io.quorate.group.v1.QueryReply;
 import io.quorate.group.v1.QueryRequest;
 import io.quorate.group.v1.Result;
@@ -81,6 +85,10 @@ final class GroupCalls {
                     method(Role.READ, QueryRequest.parser(), this::query),
                     SUBMIT,
                     method(Role.WRITE, SubmitRequest.parser(), this::submit),
+                    "Probe",
+                    method(Role.READ, ProbeRequest.parser(), this::probe),
+                    "Acknowledge",
+                    method(Role.WRITE, AcknowledgeRequest.parser(), this::acknowledge),
                     "OpenSession",
                     method(Role.WRITE, OpenSessionRequest.parser(), this::open),
                     "CloseSession",
@@ -153,6 +161,18 @@ final class GroupCalls {
                                 .setPosition(done.position().toString())
                                 .setResult(resultOf(done.value()))
                                 .build());
+    }
+
+    private CompletionStage<ProbeReply> probe(String user, ProbeRequest request) {
+        return service(request.hasGroup(), request.getGroup(), request.getCluster(), user)
+                .probe()
+                .thenApply(served -> ProbeReply.getDefaultInstance());
+    }
+
+    private CompletionStage<AcknowledgeReply> acknowledge(String user, AcknowledgeRequest request) {
+        return service(request.hasGroup(), request.getGroup(), request.getCluster(), user)
+                .acknowledge(user, request.getSession(), request.getAcknowledged())
+                .thenApply(done -> AcknowledgeReply.getDefaultInstance());
     }
 
     private CompletionStage<OpenSessionReply> open(String user, OpenSessionRequest request) {

@@ -1,6 +1,7 @@
 package io.quorate.admin.port;
 
 import io.grpc.HandlerRegistry;
+import io.grpc.KnownLength;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
@@ -37,7 +38,10 @@ final class GroupMethods extends HandlerRegistry {
                 @Override
                 public byte[] parse(InputStream message) {
                     try {
-                        return message.readAllBytes();
+                        // Without the length, each message would allocate a buffer of 16 KiB.
+                        return message instanceof KnownLength
+                                ? message.readNBytes(message.available())
+                                : message.readAllBytes();
                     } catch (IOException e) {
                         throw Status.INVALID_ARGUMENT.withCause(e).asRuntimeException();
                     }

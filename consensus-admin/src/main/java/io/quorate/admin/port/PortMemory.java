@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ final class PortMemory extends ServerTransportFilter {
     /** What an open gRPC stream takes, with its headers. */
     private static final int STREAM_BYTES = 4 << 10;
 
+    private static final long ARRIVING_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private static final Attributes.Key<Account> ACCOUNT = Attributes.Key.create("quorate-memory");
 
     /** The memory of one connection. */
@@ -32,6 +35,9 @@ final class PortMemory extends ServerTransportFilter {
         final Attributes connection;
         long bytes;
         boolean hasLeft;
+
+        /** Event loop only. */
+        Runnable onArriving = () -> {};
 
         Account(Attributes connection) {
             this.connection = connection;
@@ -81,6 +87,11 @@ final class PortMemory extends ServerTransportFilter {
     /** Begins to count some of a connection's memory. */
     Hold hold(Attributes connection) {
         return new Hold(Objects.requireNonNull(connection.get(ACCOUNT)));
+    }
+
+    /** Sets what runs, a few times a second, while a request on a connection is slow to arrive. */
+    void whileArriving(Attributes connection, Runnable listener) {
+        Objects.requireNonNull(connection.get(ACCOUNT)).onArriving = listener;
     }
 
     CallerFailure overloaded() {
@@ -161,6 +172,9 @@ final class PortMemory extends ServerTransportFilter {
         private @Nullable Hold hold;
         private long messageBytes;
 
+        /** When the message began to arrive, or that was last reported. */
+        private long reportedNanos;
+
         @Override
         public void serverCallStarted(ServerCallInfo<?, ?> call) {
             hold = hold(call.getAttributes());
@@ -169,6 +183,17 @@ final class PortMemory extends ServerTransportFilter {
 
         @Override
         public void inboundWireSize(long added) {
+            long now = System.nanoTime();
+            if (messageBytes == 0) {
+                reportedNanos = now;
+            } else if (hold != null && now - reportedNanos >= ARRIVING_NANOS) {
+                reportedNanos = now;
+                hold.account.onArriving.run();
+            }
+            count(added);
+        }
+
+        private void count(long added) {
             messageBytes += added;
             if (hold != null) {
                 hold.add(added);
@@ -177,7 +202,7 @@ final class PortMemory extends ServerTransportFilter {
 
         @Override
         public void inboundMessageRead(int number, long wireBytes, long plainBytes) {
-            inboundWireSize(-messageBytes);
+            count(-messageBytes);
         }
 
         @Override

@@ -53,6 +53,16 @@ final class ServedStream extends ServedCall {
     void begin() {
         call.sendHeaders(new Metadata());
         call.request(Integer.MAX_VALUE);
+        port.memory()
+                .whileArriving(
+                        call.getAttributes(), () -> port.loop().execute(this::sendHeartbeat));
+    }
+
+    /** A client cannot see its bytes flow, and its probe would wait behind them. */
+    private void sendHeartbeat() {
+        if (!hasEnded() && call.isReady()) {
+            call.sendMessage(new byte[0]);
+        }
     }
 
     @Override

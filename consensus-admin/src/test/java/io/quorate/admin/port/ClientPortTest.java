@@ -368,7 +368,7 @@ class ClientPortTest {
     }
 
     @Test
-    void sessionThatNeverAcknowledgesIsClosedAndOthersStay() throws InterruptedException {
+    void sessionThatKeepsTooManyResultsWaitsUntilItAcknowledgesThem() throws InterruptedException {
         GroupCaller caller = start(Map.of());
         String modest = caller.open();
         String greedy = caller.open();
@@ -381,8 +381,13 @@ class ClientPortTest {
                     }
                 });
 
-        assertThat(end.getCode()).isEqualTo("SESSION_EXPIRED");
+        assertThat(end.getCode()).isEqualTo("OVERLOADED");
+        assertThat(end.getOutcomeUnknown()).as("a copy may still run").isTrue();
         assertThat(caller.result(command("5", modest, 1))).isEqualTo("5");
+
+        caller.acknowledge(greedy, 5);
+        assertThat(caller.submit(command("pad 4000000", greedy, 6)).getResult().getValue().size())
+                .isGreaterThanOrEqualTo(4_000_000);
     }
 
     // ---- the stream ----

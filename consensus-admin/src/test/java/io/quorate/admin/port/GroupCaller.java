@@ -7,6 +7,8 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.ProtoUtils;
+import io.quorate.group.v1.AcknowledgeReply;
+import io.quorate.group.v1.AcknowledgeRequest;
 import io.quorate.group.v1.CloseSessionReply;
 import io.quorate.group.v1.CloseSessionRequest;
 import io.quorate.group.v1.Failure;
@@ -82,6 +84,16 @@ record GroupCaller(PortClient client) implements AutoCloseable {
 
     String open() {
         return retried(this::openOnce);
+    }
+
+    void acknowledge(String session, long sequence) {
+        client.call(
+                SERVICE + "Acknowledge",
+                AcknowledgeRequest.newBuilder()
+                        .setSession(session)
+                        .setAcknowledged(sequence)
+                        .build(),
+                AcknowledgeReply.getDefaultInstance());
     }
 
     void closeSession(String session) {
