@@ -20,6 +20,9 @@ final class Command {
     /** Its number in all attempts; 0 until it has one. */
     long sequence;
 
+    /** When it was last sent behind others. */
+    long sentNanos;
+
     private @Nullable CompletableFuture<SubmitReply> attempt;
 
     /** Whether an attempt that has ended may have taken effect, or still may. */

@@ -25,7 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandQueue {
 
-    private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** Commands time out this many times per timeout, within the following bounds. */
+    private static final int TICKS_PER_TIMEOUT = 100;
+
+    private static final long TICK_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long TICK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
+
     private static final String NO_ANSWER = "no replica has answered in time";
     private static final long SESSION_MILLIS_MIN = TimeUnit.MINUTES.toMillis(5);
     private static final long SESSION_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
@@ -75,8 +80,11 @@ final class CommandQueue {
     private void advance() {
         long now = host.nanoTime();
         if (pipeline != null) {
-            pipeline.resume();
             onSucceeded(pipeline.takeSucceeded(), now);
+            if (pipeline.takeRefusal()) {
+                refuseNewest(detector.onServerOverloaded(queue.size(), now));
+            }
+            pipeline.resume();
         }
         replaceOldSession(now);
         Pipeline open = pipeline;
@@ -88,9 +96,14 @@ final class CommandQueue {
         if (open == null && !queue.isEmpty() && !isOpening) {
             openSession();
         }
-        if (!isTicking && (!queue.isEmpty() || (open != null && !open.isIdle()))) {
+        if (!isTicking && (!queue.isEmpty() || (open != null && open.needsTicks()))) {
             isTicking = true;
-            host.after(TICK_NANOS, this::tick);
+            host.after(
+                    Math.clamp(
+                            calls.timeout().toNanos() / TICKS_PER_TIMEOUT,
+                            TICK_NANOS_MIN,
+                            TICK_NANOS_MAX),
+                    this::tick);
         }
     }
 
@@ -106,10 +119,9 @@ final class CommandQueue {
         while (!queue.isEmpty() && queue.getFirst().isOver(now)) {
             queue.removeFirst()
                     .fail(
-                            calls.timedOut(
-                                    pipeline == null
-                                            ? "no session was opened: " + openingProblem
-                                            : pipeline.problem()));
+                            pipeline == null
+                                    ? calls.timedOut("no session was opened: " + openingProblem)
+                                    : pipeline.whyOverdue(false));
         }
     }
 
@@ -122,7 +134,11 @@ final class CommandQueue {
                 queue.isEmpty()
                         ? 0
                         : now + calls.timeout().toNanos() - queue.getFirst().deadlineNanos;
-        for (int left = detector.onSucceeded(count, queue.size(), waited, now); left > 0; left--) {
+        refuseNewest(detector.onSucceeded(count, queue.size(), waited, now));
+    }
+
+    private void refuseNewest(int count) {
+        for (int left = count; left > 0; left--) {
             queue.removeLast().fail(overloaded());
         }
     }

@@ -37,6 +37,9 @@ public interface Connection {
     <Q extends Message, A extends Message> CompletableFuture<A> call(
             PortMethod<Q, A> method, Q request);
 
+    /** Whether a large request or reply has been seen on its way within this time. */
+    boolean hasCarriedBytesWithin(long nanos);
+
     FeedStream follow(FeedRequest request, FeedListener listener);
 
     /** Fails the calls and feeds in flight, and all later ones. */

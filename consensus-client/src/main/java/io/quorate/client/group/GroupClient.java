@@ -54,12 +54,13 @@ public final class GroupClient {
                         new PortProbes(host, routes, seeds, group, timeout, nameOfOthers),
                         host::nanoTime,
                         warning -> host.runCallback(() -> ClusterChoice.log(warning)));
-        this.atLeader = new PortCalls(host, routes, choice, timeout);
+        this.atLeader = new PortCalls(host, routes, choice, group, timeout);
         this.nearby =
                 new PortCalls(
                         host,
                         new Routes<>(nodes, seeds, true, host::mayCall, host::nanoTime),
                         choice,
+                        group,
                         timeout);
         this.discovery = new Discovery(host, group, atLeader, onMembersChanged, this::tidy);
         this.commands = new CommandQueue(host, group, atLeader, discovery::hurry);

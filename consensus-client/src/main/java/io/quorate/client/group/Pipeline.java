@@ -4,6 +4,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.session.CallerFailure;
 import io.quorate.api.support.FutureFailure;
+import io.quorate.api.support.ResultWindow;
 import io.quorate.calls.Failure;
 import io.quorate.group.v1.SubmitReply;
 import java.util.ArrayDeque;
@@ -17,15 +18,27 @@ import org.jspecify.annotations.Nullable;
  * <p>The group refuses a command whose predecessor is missing. So after a failure, it waits for the
  * attempts in flight, retries the oldest command alone until a replica settles it, and sends the
  * others again behind it.
+ *
+ * <p>An overload is no reason to look for another replica. The pipeline then stays, sends again
+ * what must be sent again, and begins with as many commands as that replica has just served.
  */
 final class Pipeline {
 
+    /** Results above this size are acknowledged at once, and smaller ones with the next tick. */
+    private static final long PROMPTLY_ACKNOWLEDGED_BYTES = 128 << 10;
+
+    /**
+     * Nothing follows an attempt that has waited for this part of the timeout. A replica that
+     * cannot even read its requests in time cannot refuse them either.
+     */
+    private static final int WAIT_DIVISOR = 5;
+
     private enum State {
-        /** Every unfinished command has an attempt in flight. */
+        /** Every unfinished command has an attempt in flight, or is among those to send again. */
         FLOWING,
         /** An attempt has failed, and the others have yet to end. */
         INTERRUPTED,
-        /** The oldest command is being retried. */
+        /** The oldest command is being retried, or waits for the end of a pause. */
         SEARCHING,
         /** The session cannot be used any more. */
         ENDED
@@ -46,6 +59,33 @@ final class Pipeline {
      * attempt has ended.
      */
     private final ArrayDeque<Command> inFlight = new ArrayDeque<>();
+
+    /** The commands to send again, in their order, before any new one. */
+    private final ArrayDeque<Command> due = new ArrayDeque<>();
+
+    private final ResultWindow results = new ResultWindow();
+
+    /**
+     * How many attempts may be in flight. It shrinks in an overload, and grows with each success.
+     */
+    private int window = Session.WINDOW_SIZE;
+
+    /** The commands that have succeeded since the first attempt of this interruption failed. */
+    private int succeededSince;
+
+    /** Whether a failure of this interruption suggests another replica. */
+    private boolean needsSearch;
+
+    /** The replica's last answer about an overload; null once the commands flow without one. */
+    private @Nullable ConsensusException overload;
+
+    /** Whether the replica has refused a command for good in this interruption. */
+    private boolean isShedding;
+
+    private boolean hasNewRefusal;
+
+    /** The interruptions in a row in which an overloaded replica has served nothing. */
+    private int fruitlessRounds;
 
     private int succeeded;
 
@@ -84,8 +124,17 @@ final class Pipeline {
         return session.first() == null && inFlight.isEmpty() && state == State.FLOWING;
     }
 
+    boolean needsTicks() {
+        return !isIdle() || session.keepsMoreThan(ResultWindow.IDLE_BYTES_MAX);
+    }
+
+    /** A command that an overload has kept from running until its deadline is refused. */
+    ConsensusException whyOverdue(boolean mayHaveRun) {
+        return overload != null && !mayHaveRun ? overload : calls.timedOut(problem());
+    }
+
     /** Why commands do not complete, as far as that is known. */
-    String problem() {
+    private String problem() {
         return lastProblem.isEmpty() ? endpoint + " did not answer in time" : lastProblem;
     }
 
@@ -96,13 +145,28 @@ final class Pipeline {
         return count;
     }
 
+    /** Whether the replica has refused a command as overloaded since the last call of this. */
+    boolean takeRefusal() {
+        boolean hasRefused = hasNewRefusal;
+        hasNewRefusal = false;
+        return hasRefused;
+    }
+
     /**
      * Whether a command may follow now. It would overtake those that have gone to another replica.
      */
     boolean hasRoom() {
+        return due.isEmpty() && session.hasRoom() && maySend();
+    }
+
+    private boolean maySend() {
         return state == State.FLOWING
-                && session.hasRoom()
-                && (inFlight.isEmpty() || endpoint.equals(calls.routes().target()));
+                && inFlight.size() < window
+                && results.hasRoom(inFlight.size())
+                && (inFlight.isEmpty()
+                        || (endpoint.equals(calls.routes().target())
+                                && host.nanoTime() - inFlight.getFirst().sentNanos
+                                        < calls.timeout().toNanos() / WAIT_DIVISOR));
     }
 
     void add(Command command) {
@@ -116,6 +180,7 @@ final class Pipeline {
             hasProgressed = true;
         }
         PortNode node = calls.routes().node(endpoint);
+        command.sentNanos = host.nanoTime();
         inFlight.add(command);
         send(command, node)
                 .whenComplete((reply, thrown) -> {
@@ -124,12 +189,25 @@ final class Pipeline {
                     while (!inFlight.isEmpty() && !inFlight.getFirst().isInFlight()) {
                         inFlight.removeFirst();
                     }
-                    if (failure != null && state == State.FLOWING) {
-                        state = State.INTERRUPTED;
-                        calls.routes().avoidAfter(node.endpoint, failure);
+                    if (failure != null) {
+                        interrupt(failure, node);
                     }
                     onChange.run();
                 });
+    }
+
+    private void interrupt(Failure failure, PortNode node) {
+        if (state == State.FLOWING) {
+            state = State.INTERRUPTED;
+            succeededSince = 0;
+            overload = null;
+            calls.routes().avoidAfter(node.endpoint, failure);
+        }
+        if (is(failure, CallerFailure.Code.OVERLOADED)) {
+            overload = overload == null ? calls.exceptionOf(failure) : overload;
+        } else if (!is(failure, CallerFailure.Code.OUT_OF_ORDER)) {
+            needsSearch = true;
+        }
     }
 
     private CompletableFuture<SubmitReply> send(Command command, PortNode node) {
@@ -139,7 +217,9 @@ final class Pipeline {
         return attempt;
     }
 
-    /** Finishes a command if this outcome is final, and otherwise returns the failure. */
+    /**
+     * Finishes a command if this outcome is final, and returns a failure that holds up later ones.
+     */
     private @Nullable Failure onOutcome(
             Command command, SubmitReply reply, @Nullable Throwable thrown) {
         Failure failure = thrown == null ? null : PortCalls.failureOf(thrown);
@@ -149,6 +229,10 @@ final class Pipeline {
         }
         if (failure == null) {
             succeeded++;
+            succeededSince++;
+            window = Math.min(Session.WINDOW_SIZE, window + 1);
+            overload = state == State.FLOWING ? null : overload;
+            results.onResult(reply.getResult().getSerializedSize());
             lastProblem = "";
             session.succeed(command, reply);
             return null;
@@ -165,6 +249,9 @@ final class Pipeline {
                 || is(failure, CallerFailure.Code.TOO_MANY_KEYS)) {
             command.onRefusalRecorded();
         }
+        if (!command.mayHaveRun() && refuses(command, failure)) {
+            return failure;
+        }
         // A retry can still learn the outcome that an overload would leave unknown.
         if (failure.isRetryable()
                 || failure.isTurnedAway()
@@ -177,24 +264,68 @@ final class Pipeline {
         return null;
     }
 
+    /** Fails a command that an overloaded replica has refused, or that has followed such a one. */
+    private boolean refuses(Command command, Failure failure) {
+        if (is(failure, CallerFailure.Code.OVERLOADED)) {
+            isShedding = true;
+            hasNewRefusal = true;
+            session.fail(command, calls.exceptionOf(failure));
+        } else if (isShedding && overload != null && is(failure, CallerFailure.Code.OUT_OF_ORDER)) {
+            session.fail(command, overload);
+        }
+        return command.isFinished();
+    }
+
     private static boolean is(Failure failure, CallerFailure.Code code) {
         return failure.cause() instanceof CallerFailure answer && answer.code() == code;
     }
 
-    /** Goes on after a failure, once no attempt is in flight. */
+    /** Goes on after a failure, once no attempt is in flight, and sends what is due again. */
     void resume() {
-        if (state != State.INTERRUPTED || !inFlight.isEmpty()) {
+        acknowledgeAbove(PROMPTLY_ACKNOWLEDGED_BYTES);
+        if (state == State.INTERRUPTED && inFlight.isEmpty()) {
+            state = State.SEARCHING;
+            if (needsSearch || overload == null) {
+                search();
+            } else {
+                slowDown();
+            }
+        }
+        while (!due.isEmpty() && maySend()) {
+            Command next = due.removeFirst();
+            failIfOver(next, host.nanoTime());
+            if (!next.isFinished()) {
+                sendBehind(next);
+            }
+        }
+    }
+
+    private void slowDown() {
+        window = Math.max(1, succeededSince);
+        fruitlessRounds = succeededSince > 0 ? 0 : fruitlessRounds + 1;
+        if (fruitlessRounds == 0) {
+            flowAgain();
             return;
         }
-        state = State.SEARCHING;
+        calls.backOff(fruitlessRounds)
+                .thenRun(() -> {
+                    if (state == State.SEARCHING) {
+                        flowAgain();
+                        onChange.run();
+                    }
+                });
+    }
+
+    private void search() {
+        overload = null;
         calls.retry(this::retryFirst)
                 .whenComplete((settled, failure) -> {
                     if (state == State.SEARCHING) {
-                        state = failure == null ? State.FLOWING : State.INTERRUPTED;
                         if (failure == null) {
-                            sendAgain();
+                            flowAgain();
                             onFailOver.run();
                         } else {
+                            state = State.INTERRUPTED;
                             failIfRefused(PortCalls.unwrap(failure));
                         }
                         onChange.run();
@@ -223,7 +354,7 @@ final class Pipeline {
         return calls.limit(send(first, node), node, timeoutNanos)
                 .handle((reply, thrown) -> {
                     Failure failure = onOutcome(first, reply, thrown);
-                    if (failure != null) {
+                    if (failure != null && !is(failure, CallerFailure.Code.OVERLOADED)) {
                         throw failure.isRetryable() || failure.isTurnedAway()
                                 ? FutureFailure.unchecked(failure.cause())
                                 : CallerFailure.refused(
@@ -233,21 +364,38 @@ final class Pipeline {
                 });
     }
 
-    private void sendAgain() {
-        dropOverdue();
-        session.unfinished().forEach(this::sendBehind);
+    private void flowAgain() {
+        state = State.FLOWING;
+        needsSearch = false;
+        isShedding = false;
+        due.clear();
+        due.addAll(session.unfinished());
     }
 
-    /** Ends the commands that nobody waits for, and leaves a replica that has stopped answering. */
+    /**
+     * Ends the commands that nobody waits for, acknowledges large results, and leaves a replica
+     * that has fallen silent. A busy one is left too once it has answered nothing for a whole
+     * timeout.
+     */
     void tick() {
         dropOverdue();
+        acknowledgeAbove(ResultWindow.IDLE_BYTES_MAX);
         long now = host.nanoTime();
         if (hasProgressed || inFlight.isEmpty()) {
             hasProgressed = false;
             progressNanos = now;
-        } else if (now - progressNanos > calls.attemptTimeoutNanos()) {
+        } else if (calls.silence().hasLasted(calls.routes().node(endpoint), progressNanos)
+                || now - progressNanos > calls.timeout().toNanos()) {
             calls.routes().avoid(endpoint);
             endAttempts();
+        }
+    }
+
+    /** If this fails, a later command or acknowledgement does the same. */
+    private void acknowledgeAbove(long resultBytes) {
+        if (session.keepsMoreThan(resultBytes)) {
+            calls.callOnce(
+                    calls.routes().target(), PortMethod.ACKNOWLEDGE, session.takeAcknowledgement());
         }
     }
 
@@ -259,9 +407,13 @@ final class Pipeline {
     private void dropOverdue() {
         long now = host.nanoTime();
         for (Command command : session.unfinished()) {
-            if (command.isOver(now)) {
-                session.fail(command, calls.timedOut(problem()));
-            }
+            failIfOver(command, now);
+        }
+    }
+
+    private void failIfOver(Command command, long nowNanos) {
+        if (!command.isFinished() && command.isOver(nowNanos)) {
+            session.fail(command, whyOverdue(command.mayHaveRun()));
         }
     }
 

@@ -16,6 +16,7 @@ import io.quorate.calls.Routes;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +38,7 @@ final class PortCalls implements Client<PortNode> {
     private final ClusterChoice cluster;
     private final Duration timeout;
     private final Retries retries;
+    private final Silence silence;
 
     // Pauses are meant to be compared by identity.
     @SuppressWarnings("UndefinedEquals")
@@ -44,12 +46,18 @@ final class PortCalls implements Client<PortNode> {
 
     private boolean isClosed;
 
-    PortCalls(ClientHost host, Routes<PortNode> routes, ClusterChoice cluster, Duration timeout) {
+    PortCalls(
+            ClientHost host,
+            Routes<PortNode> routes,
+            ClusterChoice cluster,
+            OptionalInt group,
+            Duration timeout) {
         this.cluster = cluster;
         this.host = host;
         this.routes = routes;
         this.timeout = timeout;
         this.retries = Retries.exponential(PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX, host.random());
+        this.silence = new Silence(host, this, group, attemptTimeoutNanos());
     }
 
     /** Retries a call for the timeout. It fails with a {@link ConsensusException}. */
@@ -91,21 +99,40 @@ final class PortCalls implements Client<PortNode> {
         return limit(send(node, method, request), node, attemptTimeoutNanos());
     }
 
-    /** Fails the attempt itself once the timeout has passed. */
+    /** Fails the attempt itself once the timeout has passed, or its replica is silent. */
     <A> CompletableFuture<A> limit(CompletableFuture<A> attempt, PortNode node, long timeoutNanos) {
+        watch(attempt, node, host.nanoTime(), timeoutNanos);
+        return attempt;
+    }
+
+    private void watch(
+            CompletableFuture<?> attempt, PortNode node, long sentNanos, long timeoutNanos) {
+        long leftNanos = sentNanos + timeoutNanos - host.nanoTime();
+        if (leftNanos <= 0 || silence.hasLasted(node, sentNanos)) {
+            attempt.completeExceptionally(NoAnswer.silent(node.endpoint));
+            return;
+        }
         Runnable cancel =
                 host.after(
-                        timeoutNanos,
-                        () -> attempt.completeExceptionally(NoAnswer.silent(node.endpoint)));
+                        Math.min(leftNanos, silence.periodNanos()),
+                        () -> watch(attempt, node, sentNanos, timeoutNanos));
         attempt.whenComplete((reply, failure) -> cancel.run());
-        return attempt;
+    }
+
+    Silence silence() {
+        return silence;
+    }
+
+    /** Completes after the pause that follows so many failures in a row. */
+    CompletableFuture<Void> backOff(int failures) {
+        return pause(retries.delays().applyAsLong(failures));
     }
 
     Duration timeout() {
         return timeout;
     }
 
-    /** How long a replica may take before another is asked. */
+    /** How long a replica may be silent before another is asked. */
     long attemptTimeoutNanos() {
         return Routes.attemptTimeoutNanos(timeout.toNanos());
     }
@@ -200,9 +227,10 @@ final class PortCalls implements Client<PortNode> {
             return attempt.make(node, timeoutNanos);
         }
 
+        /** An attempt has all the time that is left, unless its replica falls silent. */
         @Override
         public long attemptTimeoutNanos() {
-            return PortCalls.this.attemptTimeoutNanos();
+            return timeout.toNanos();
         }
 
         @Override

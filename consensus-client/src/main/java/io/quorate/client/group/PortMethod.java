@@ -2,12 +2,16 @@ package io.quorate.client.group;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.group.v1.AcknowledgeReply;
+import io.quorate.group.v1.AcknowledgeRequest;
 import io.quorate.group.v1.CloseSessionReply;
 import io.quorate.group.v1.CloseSessionRequest;
 import io.quorate.group.v1.MembersReply;
 import io.quorate.group.v1.MembersRequest;
 import io.quorate.group.v1.OpenSessionReply;
 import io.quorate.group.v1.OpenSessionRequest;
+import io.quorate.group.v1.ProbeReply;
+import io.quorate.group.v1.ProbeRequest;
 import io.quorate.group.v1.QueryReply;
 import io.quorate.group.v1.QueryRequest;
 import io.quorate.group.v1.SubmitReply;
@@ -39,6 +43,16 @@ public record PortMethod<Q extends Message, A extends Message>(
             new PortMethod<>(
                     ByteString.copyFromUtf8("Submit"),
                     SubmitReply.getDefaultInstance(),
+                    (request, cluster) -> request.toBuilder().setCluster(cluster).build());
+    static final PortMethod<ProbeRequest, ProbeReply> PROBE =
+            new PortMethod<>(
+                    ByteString.copyFromUtf8("Probe"),
+                    ProbeReply.getDefaultInstance(),
+                    (request, cluster) -> request.toBuilder().setCluster(cluster).build());
+    static final PortMethod<AcknowledgeRequest, AcknowledgeReply> ACKNOWLEDGE =
+            new PortMethod<>(
+                    ByteString.copyFromUtf8("Acknowledge"),
+                    AcknowledgeReply.getDefaultInstance(),
                     (request, cluster) -> request.toBuilder().setCluster(cluster).build());
     static final PortMethod<OpenSessionRequest, OpenSessionReply> OPEN_SESSION =
             new PortMethod<>(

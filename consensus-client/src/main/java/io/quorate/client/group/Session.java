@@ -3,6 +3,7 @@ package io.quorate.client.group;
 import com.google.protobuf.ByteString;
 import io.quorate.api.ConsensusException;
 import io.quorate.calls.SequenceNumbers;
+import io.quorate.group.v1.AcknowledgeRequest;
 import io.quorate.group.v1.SubmitReply;
 import io.quorate.group.v1.SubmitRequest;
 import java.util.ArrayDeque;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Session {
 
     /** How far the protocol lets a number be above the acknowledged ones. */
-    private static final int WINDOW_SIZE = 1_024;
+    static final int WINDOW_SIZE = 1_024;
 
     /** The size of the unfinished commands, from which further ones wait. */
     private static final long BYTES_MAX = 4 << 20;
@@ -31,6 +32,11 @@ final class Session {
     private final ArrayDeque<Command> commands = new ArrayDeque<>();
 
     private long bytes;
+
+    /** The size of the results that have arrived since the last {@link #takeAcknowledgement}. */
+    private long keptBytes;
+
+    private long sentAcknowledged;
 
     Session(OptionalInt group, String id) {
         this.id = id;
@@ -64,6 +70,27 @@ final class Session {
                 .build();
     }
 
+    /**
+     * Whether the group may keep more than this of results that it could forget. Commands
+     * acknowledge them too, but those may wait in a queue, or be refused.
+     */
+    boolean keepsMoreThan(long resultBytes) {
+        return keptBytes > resultBytes && numbers.acknowledged() > sentAcknowledged;
+    }
+
+    AcknowledgeRequest takeAcknowledgement() {
+        keptBytes = 0;
+        sentAcknowledged = numbers.acknowledged();
+        AcknowledgeRequest.Builder acknowledgement =
+                AcknowledgeRequest.newBuilder()
+                        .setSession(id)
+                        .setAcknowledged(numbers.acknowledged());
+        if (request.hasGroup()) {
+            acknowledgement.setGroup(request.getGroup());
+        }
+        return acknowledgement.build();
+    }
+
     /** The oldest unfinished command; null if there is none. */
     @Nullable Command first() {
         return commands.peek();
@@ -74,6 +101,7 @@ final class Session {
     }
 
     void succeed(Command command, SubmitReply reply) {
+        keptBytes += reply.getResult().getSerializedSize();
         command.succeed(reply);
         remove(command);
     }

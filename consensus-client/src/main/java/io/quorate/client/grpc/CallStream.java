@@ -35,6 +35,7 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     final ClientCall<byte[], byte[]> call;
     private final String endpoint;
     private final Consumer<Runnable> whenDisconnected;
+    private final Transfers transfers;
     private final QueuedOnce flush;
     private final ArrayDeque<StreamedCall<?>> unsent = new ArrayDeque<>();
     private final Map<Long, StreamedCall<?>> sent = new LinkedHashMap<>();
@@ -52,7 +53,9 @@ final class CallStream extends ClientCall.Listener<byte[]> {
             String endpoint,
             ClientCall<byte[], byte[]> call,
             Executor loop,
+            Transfers transfers,
             Consumer<Runnable> whenDisconnected) {
+        this.transfers = transfers;
         this.endpoint = endpoint;
         this.call = call;
         this.whenDisconnected = whenDisconnected;
@@ -121,6 +124,10 @@ final class CallStream extends ClientCall.Listener<byte[]> {
 
     @Override
     public void onMessage(byte[] batch) {
+        // An empty batch says that a request is arriving.
+        if (batch.length == 0) {
+            transfers.onProgress();
+        }
         try {
             BatchCodec.read(batch, this::readAnswer, (tag, in) -> false);
             call.request(1);

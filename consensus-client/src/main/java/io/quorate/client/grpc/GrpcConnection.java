@@ -27,6 +27,7 @@ final class GrpcConnection implements Connection {
     private final ManagedChannel channel;
     private final Credentials credentials;
     private final Executor loop;
+    private final Transfers transfers = new Transfers();
     private @Nullable CallStream stream;
 
     /** The token with which the stream was opened. */
@@ -51,8 +52,11 @@ final class GrpcConnection implements Connection {
             stream =
                     new CallStream(
                             endpoint,
-                            newCall(PortWire.STREAM, CallOptions.DEFAULT),
+                            newCall(
+                                    PortWire.STREAM,
+                                    CallOptions.DEFAULT.withStreamTracerFactory(transfers)),
                             loop,
+                            transfers,
                             this::whenDisconnected);
             streamToken = token;
             start(stream.call, stream, token);
@@ -65,7 +69,10 @@ final class GrpcConnection implements Connection {
     private <Q extends Message, A extends Message> CompletableFuture<A> callAlone(
             PortMethod<Q, A> method, Q request, CallStream beside) {
         UnaryCall<A> listener = new UnaryCall<>(endpoint, request.getSerializedSize());
-        ClientCall<Q, A> call = newCall(PortWire.unary(method, request), listener.options());
+        ClientCall<Q, A> call =
+                newCall(
+                        PortWire.unary(method, request),
+                        listener.options().withStreamTracerFactory(transfers));
         if (start(call, listener, streamToken)) {
             call.request(1);
             call.sendMessage(request);
@@ -79,6 +86,11 @@ final class GrpcConnection implements Connection {
             });
         }
         return listener.reply;
+    }
+
+    @Override
+    public boolean hasCarriedBytesWithin(long nanos) {
+        return transfers.hasProgressedWithin(nanos);
     }
 
     /**

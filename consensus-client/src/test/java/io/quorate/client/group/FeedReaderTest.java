@@ -110,6 +110,7 @@ class FeedReaderTest {
                                                 () -> ""),
                                         host::nanoTime,
                                         warning -> {}),
+                                OptionalInt.empty(),
                                 TIMEOUT),
                         FeedRequest.newBuilder().setAfter(START),
                         sink,
@@ -174,6 +175,11 @@ class FeedReaderTest {
 
     private record ScriptedReplica(ScriptedHost host, String endpoint)
             implements Connection, Connection.FeedStream {
+
+        @Override
+        public boolean hasCarriedBytesWithin(long nanos) {
+            return false;
+        }
 
         @Override
         public FeedStream follow(FeedRequest request, FeedListener listener) {

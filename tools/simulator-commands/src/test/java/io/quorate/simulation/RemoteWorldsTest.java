@@ -55,6 +55,7 @@ class RemoteWorldsTest {
                 "rejection",
                 "Timeout",
                 "LeadershipLost",
+                "Overloaded",
                 "query",
                 "query at a position",
                 "command in a feed",

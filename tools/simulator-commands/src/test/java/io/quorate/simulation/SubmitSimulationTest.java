@@ -133,12 +133,12 @@ class SubmitSimulationTest {
                         "a retry is executed again",
                         "Deduplicator",
                         "return List.of(known);",
-                        "execute(List.of(SessionCommand.Call.unwrap(decision, call.key())), state); return List.of(known);"),
+                        "execute(List.of(SessionCommand.Call.unwrap(decision, call.key())), batchBytesMax, state); return List.of(known);"),
                 new PlantedMistake(
                                 "a late duplicate of an acknowledged command is executed",
                                 "Deduplicator",
                                 "return List.of(Outcome.retry(\"the command was already acknowledged\").encode());",
-                                "return execute(List.of(SessionCommand.Call.unwrap(decision, call.key())), state);")
+                                "return execute(List.of(SessionCommand.Call.unwrap(decision, call.key())), batchBytesMax, state);")
                         .soakOnly(),
                 new PlantedMistake(
                                 "a snapshot forgets the outcomes",

@@ -7,6 +7,7 @@ import io.quorate.api.TypedStateMachine;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 
 /**
@@ -21,13 +22,22 @@ final class Journal extends TypedStateMachine<Long, Long> implements FeedSource 
     static final NamedQuery<Void, Long> COUNT = NamedQuery.of("count", Codec.LONG);
     static final NamedQuery<Void, Long> EVENTS = NamedQuery.of("events", Codec.LONG);
 
+    /** Pads a count, so that results vary in size. */
+    static final Codec<Long> RESULTS =
+            Codec.of(
+                    count ->
+                            ByteBuffer.allocate(Long.BYTES + (1 << (count % 9)))
+                                    .putLong(count)
+                                    .array(),
+                    bytes -> ByteBuffer.wrap(bytes).getLong());
+
     private final Applied applied;
     private final long feedBytes;
     private long count;
     private long events;
 
     Journal(Applied applied, long feedBytes) {
-        super(Codec.LONG, Codec.LONG);
+        super(Codec.LONG, RESULTS);
         this.applied = applied;
         this.feedBytes = feedBytes;
         declareQuery(COUNT, none -> count);

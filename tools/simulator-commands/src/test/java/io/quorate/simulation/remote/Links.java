@@ -3,13 +3,21 @@ package io.quorate.simulation.remote;
 import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Codec;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.EngineContext;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
+import io.quorate.api.session.ClusterCheck;
 import io.quorate.runtime.caller.CallerService;
+import io.quorate.runtime.caller.Decoding;
+import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.testkit.sim.SimHost;
+import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 
 /**
  * Carries the messages between the clients and the ports of one world over its simulated network,
@@ -25,10 +33,15 @@ final class Links {
 
     private final Map<String, Port> ports = new HashMap<>();
     private final Map<Long, Runnable> inTransit = new HashMap<>();
+    private final Map<SimHost, Queue<Runnable>> local = new HashMap<>();
     private final ClusterId cluster;
     private long sent;
 
-    Links(ClusterId cluster) {
+    /** The share of the calls whose connection breaks if they last long. */
+    final double breakShare;
+
+    Links(ClusterId cluster, double breakShare) {
+        this.breakShare = breakShare;
         this.cluster = cluster;
     }
 
@@ -36,7 +49,19 @@ final class Links {
         return "node-" + node.value() + ":1";
     }
 
-    void open(SimHost host, CallerService service) {
+    /** Opens the client port of a replica. */
+    void open(
+            SimHost host, EngineContext context, ConsensusEngine engine, ReplicaSessions sessions) {
+        CallerService service =
+                new CallerService(
+                        context,
+                        engine,
+                        sessions,
+                        new InPlaceReads(sessions),
+                        Decoding.IN_PLACE,
+                        host.random("port")::nextLong,
+                        new ClusterCheck(
+                                cluster, () -> List.of("simulated"), "", () -> 0, () -> 0));
         ports.put(endpointOf(host.id()), new Port(host, service));
         service.advertise(() -> endpointOf(host.id()));
         host.transport()
@@ -57,7 +82,10 @@ final class Links {
     /** Runs a task in another process, if the message arrives before that one ends. */
     void send(SimHost from, SimHost to, Runnable task) {
         if (from.id().equals(to.id())) {
-            to.after(LOCAL_NANOS, task);
+            // Timers of the same moment fire in any order.
+            Queue<Runnable> tasks = local.computeIfAbsent(to, _ -> new ArrayDeque<>());
+            tasks.add(task);
+            to.after(LOCAL_NANOS, () -> tasks.remove().run());
             return;
         }
         inTransit.put(++sent, () -> to.lanes().loop(task));

@@ -11,11 +11,8 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
-import io.quorate.api.session.ClusterCheck;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteGroup;
-import io.quorate.runtime.caller.CallerService;
-import io.quorate.runtime.caller.Decoding;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
@@ -33,8 +30,8 @@ import java.util.concurrent.TimeUnit;
  * One simulated world in which every process has a replica with the service of a client port, and a
  * real remote client, which begins with the address of another node.
  *
- * <p>Depending on the seed, the feeds hold only a few events, and all clocks jump ahead so that the
- * sessions expire.
+ * <p>Depending on the seed, the feeds hold only a few events, the replicas refuse all but a few
+ * commands, and all clocks jump ahead so that the sessions expire.
  */
 public final class RemoteWorld implements SimServer {
 
@@ -42,13 +39,14 @@ public final class RemoteWorld implements SimServer {
     private static final long JUMP_MILLIS = TimeUnit.DAYS.toMillis(2);
     private static final long JUMP_AT_MILLIS = 2_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final EngineLimits LIMITS = new EngineLimits(4_000, 256, 1 << 20, 256, TIMEOUT);
+    private static final double BREAK_SHARE = 0.7;
 
     final Applied applied = new Applied(rule -> Objects.requireNonNull(this.anyHost).fail(rule));
     final Requests requests;
     private final Set<String> seen;
     private final boolean jumps;
     private final long feedBytes;
+    private final EngineLimits limits;
     private final List<RemoteProcess> processes = new ArrayList<>();
     private Links links;
     private SimHost anyHost;
@@ -64,6 +62,7 @@ public final class RemoteWorld implements SimServer {
         this.seen = seen;
         this.jumps = random.chance(0.25);
         this.feedBytes = random.chance(0.5) ? 1 << 20 : 10_000;
+        this.limits = new EngineLimits(4_000, random.chance(0.3) ? 4 : 256, 1 << 20, 256, TIMEOUT);
         // Keys expire in a jump, so a repeated request would rightly be applied again.
         this.requests = new Requests(applied, !jumps);
     }
@@ -97,7 +96,7 @@ public final class RemoteWorld implements SimServer {
     public Instance boot(SimHost host) {
         anyHost = host;
         RemoteProcess process =
-                new RemoteProcess(host, host.context(new Journal(applied, feedBytes), LIMITS));
+                new RemoteProcess(host, host.context(new Journal(applied, feedBytes), limits));
         processes.add(process);
         return process;
     }
@@ -172,29 +171,15 @@ public final class RemoteWorld implements SimServer {
         @Override
         public void start(ConsensusEngine started) {
             sessions.start(started);
-            links = links == null ? new Links(context.cluster()) : links;
-            links.open(
-                    host,
-                    new CallerService(
-                            context,
-                            started,
-                            sessions,
-                            new InPlaceReads(sessions),
-                            Decoding.IN_PLACE,
-                            host.random("port")::nextLong,
-                            new ClusterCheck(
-                                    context.cluster(),
-                                    () -> List.of("simulated"),
-                                    "",
-                                    () -> 0,
-                                    () -> 0)));
+            links = links == null ? new Links(context.cluster(), BREAK_SHARE) : links;
+            links.open(host, context, started, sessions);
             SimRandom random = host.random("client");
             NodeId other = host.nodes().get(random.below(host.nodes().size())).id();
             RemoteGroup<Long, Long> group =
                     RemoteClient.builder(Links.endpointOf(other), Links.endpointOf(host.id()))
                             .timeout(TIMEOUT)
                             .connectOn(new SimClientHost(host, links, random))
-                            .typed(Codec.LONG, Codec.LONG);
+                            .typed(Codec.LONG, Journal.RESULTS);
             caller = new Caller(RemoteWorld.this, host, group);
             follower = new Follower(RemoteWorld.this, host, group);
             engine = started;

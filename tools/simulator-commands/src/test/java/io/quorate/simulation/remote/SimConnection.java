@@ -13,6 +13,8 @@ import io.quorate.api.session.CallerFailure;
 import io.quorate.client.group.Connection;
 import io.quorate.client.group.NoAnswer;
 import io.quorate.client.group.PortMethod;
+import io.quorate.group.v1.AcknowledgeReply;
+import io.quorate.group.v1.AcknowledgeRequest;
 import io.quorate.group.v1.CloseSessionReply;
 import io.quorate.group.v1.CloseSessionRequest;
 import io.quorate.group.v1.FeedEntry;
@@ -21,6 +23,8 @@ import io.quorate.group.v1.FeedRequest;
 import io.quorate.group.v1.MembersReply;
 import io.quorate.group.v1.OpenSessionReply;
 import io.quorate.group.v1.OpenSessionRequest;
+import io.quorate.group.v1.ProbeReply;
+import io.quorate.group.v1.ProbeRequest;
 import io.quorate.group.v1.QueryReply;
 import io.quorate.group.v1.QueryRequest;
 import io.quorate.group.v1.SubmitReply;
@@ -45,7 +49,6 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
 
     private static final String USER = "user";
     private static final long BREAK_NANOS = 300_000_000;
-    private static final double BREAK_SHARE = 0.7;
 
     @Override
     public <Q extends Message, A extends Message> CompletableFuture<A> call(
@@ -74,7 +77,7 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
                                                                         CallerFailure.of(failure)));
                                                     }
                                                 })));
-        if (dice.chance(BREAK_SHARE) && !client.haveFaultsStopped()) {
+        if (dice.chance(links.breakShare) && !client.haveFaultsStopped()) {
             client.after(
                     dice.exponential(BREAK_NANOS),
                     () -> result.completeExceptionally(broken(true)));
@@ -122,6 +125,13 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
                                     .setResult(GroupMessages.toMessage(done.value()))
                                     .build());
         }
+        if (request instanceof ProbeRequest) {
+            return service.probe().thenApply(served -> ProbeReply.getDefaultInstance());
+        }
+        if (request instanceof AcknowledgeRequest done) {
+            return service.acknowledge(USER, done.getSession(), done.getAcknowledged())
+                    .thenApply(dropped -> AcknowledgeReply.getDefaultInstance());
+        }
         if (request instanceof OpenSessionRequest open) {
             return service.openSession(USER, open.getTimeoutMillis())
                     .thenApply(
@@ -154,6 +164,11 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
                 .forEach((node, address) ->
                         reply.addMembersBuilder().setNode(node.value()).setAddress(address));
         return reply.build();
+    }
+
+    @Override
+    public boolean hasCarriedBytesWithin(long nanos) {
+        return false;
     }
 
     @Override
