@@ -18,6 +18,6 @@ class ClientPortFuzzTest extends CombinedTarget {
 
     @Override
     protected List<String> dictionary() {
-        return List.of("Members", "Submit", "Query", "OpenSession", "CloseSession", "inverse");
+        return List.of("Members", "Submit", "Query", "OpenSession", "CloseSession", "Probe", "Acknowledge", "inverse");
     }
 }
