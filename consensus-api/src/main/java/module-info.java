@@ -6,6 +6,9 @@
 module io.quorate.api {
     requires static transitive org.jspecify;
 
+    // Only beside gRPC, whose libraries require it.
+    requires static java.logging;
+
     exports io.quorate.api;
     exports io.quorate.api.session;
     exports io.quorate.api.support;

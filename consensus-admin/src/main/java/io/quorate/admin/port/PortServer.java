@@ -18,6 +18,7 @@ import io.quorate.api.AdminPortProvider;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.HostPort;
+import io.quorate.api.support.ConnectionLog;
 import io.quorate.api.support.OpenParts;
 import io.quorate.api.support.ThreadSet;
 import io.quorate.api.support.TlsVersions;
@@ -118,10 +119,11 @@ final class PortServer implements AutoCloseable {
     // Netty 4.1, which an application may bring, lacks the replacement.
     @SuppressWarnings("deprecation")
     private EventLoopGroup eventLoop(String kind) {
+        String name = kind.equals(AdminPortProvider.ADMIN) ? "admin-network" : "client-network";
         return new NioEventLoopGroup(
                 1,
-                threads.factory(
-                        kind.equals(AdminPortProvider.ADMIN) ? "admin-network" : "client-network"));
+                ConnectionLog.limitOn(
+                        threads.factory(name), NettyServerBuilder.class.getPackageName()));
     }
 
     static ConsensusException cannotListen(String what, String address, IOException failure) {

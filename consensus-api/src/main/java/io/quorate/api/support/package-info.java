@@ -16,6 +16,7 @@
  *   <li>A {@link RateLimit} paces uploads, and the transfers of a {@link TransferBudget}, which
  *       share their {@link FastestAnswers}.
  *   <li>A {@link ThreadSet} has the threads of a part, and {@link OpenParts} closes parts.
+ *   <li>{@link ConnectionLog} keeps stray connections at a gRPC port from flooding the log.
  *   <li>An {@link AddressRace} connects to a host, whose addresses {@link HostLookups} finds.
  *       {@link BlockingSockets} makes its attempts with plain sockets.
  * </ul>

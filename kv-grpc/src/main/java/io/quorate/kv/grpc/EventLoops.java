@@ -1,5 +1,6 @@
 package io.quorate.kv.grpc;
 
+import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -12,6 +13,8 @@ import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.quorate.api.support.ConnectionLog;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +52,10 @@ final class EventLoops {
     // The API is deprecated, but an application may use Netty 4.1, which lacks its replacement.
     @SuppressWarnings("deprecation")
     static EventLoopGroup create(String name, int count) {
-        DefaultThreadFactory daemons = new DefaultThreadFactory(name, true);
+        ThreadFactory daemons =
+                ConnectionLog.limitOn(
+                        new DefaultThreadFactory(name, true),
+                        NettyServerBuilder.class.getPackageName());
         // A conditional expression would name their common superclass, which Netty 4.1 lacks.
         if (EPOLL) {
             return new EpollEventLoopGroup(count, daemons);

@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc;
 
+import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -12,6 +13,7 @@ import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.quorate.api.support.ConnectionLog;
 import io.quorate.api.support.ThreadSet;
 import io.quorate.transport.net.LocalNode;
 import io.quorate.transport.net.TransportThreads;
@@ -60,7 +62,10 @@ final class GrpcThreads {
     @SuppressWarnings("deprecation")
     private EventLoopGroup eventLoop(String name) {
         ThreadFactory ofNetty = new DefaultThreadFactory(name, true);
-        ThreadFactory daemons = task -> loopThreads.add(ofNetty.newThread(task));
+        ThreadFactory daemons =
+                ConnectionLog.limitOn(
+                        task -> loopThreads.add(ofNetty.newThread(task)),
+                        NettyServerBuilder.class.getPackageName());
         // A conditional expression would name their common superclass, which Netty 4.1 lacks.
         if (EPOLL) {
             return new EpollEventLoopGroup(1, daemons);
