@@ -84,7 +84,9 @@ record PendingQuery<T>(
         }
     }
 
+    /** A caller who gives up cancels the step, so that a query which still waits never runs. */
     private void then(CompletionStage<T> step, Consumer<T> next) {
+        result.whenComplete((value, failure) -> step.toCompletableFuture().cancel(false));
         step.thenAccept(next)
                 .exceptionally(failure -> {
                     FutureFailure.fail(result, failure);

@@ -159,6 +159,11 @@ public final class StateLock {
     }
 
     private synchronized @Nullable Query<?> poll() {
-        return queries.pollFirst();
+        Query<?> next = queries.pollFirst();
+        while (next != null && next.result.isDone()) {
+            // Its caller has given up.
+            next = queries.pollFirst();
+        }
+        return next;
     }
 }

@@ -17,6 +17,18 @@ class StateLockTest {
     }
 
     @Test
+    void queryWhoseCallerHasGivenUpDoesNotRun() {
+        List<String> run = new ArrayList<>();
+        lock.lock();
+        lock.query(() -> run.add("cancelled"), Runnable::run).toCompletableFuture().cancel(false);
+        lock.query(() -> run.add("awaited"), Runnable::run);
+
+        lock.unlock();
+
+        assertThat(run).containsExactly("awaited");
+    }
+
+    @Test
     void endlessQueriesLetTheWriterGo() {
         lock.lock();
         queryAgain();
