@@ -21,7 +21,15 @@ public final class GroupMessages {
 
     public static final String SERVICE = "quorate.group.v1.GroupService";
 
+    /** A short reply still keeps a buffer of the network in its client. */
+    private static final int REPLY_COST = 1 << 10;
+
     private GroupMessages() {}
+
+    /** What a reply of this size takes of the credit of a feed or a watch. */
+    public static long costOfReply(int bytes) {
+        return (long) REPLY_COST + bytes;
+    }
 
     public static ByteString toMessage(Bytes bytes) {
         return UnsafeByteOperations.unsafeWrap(bytes.toByteArray());

@@ -5,9 +5,11 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A sum whose terms decay exponentially. At a steady rate, it equals what is added within one
- * horizon. Not thread-safe.
+ * horizon. Internal, and not thread-safe.
+ *
+ * @hidden
  */
-final class RecentSum {
+public final class RecentSum {
 
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -15,15 +17,15 @@ final class RecentSum {
     private double sum;
     private long decayedNanos;
 
-    RecentSum(Duration horizon) {
+    public RecentSum(Duration horizon) {
         this.horizonNanos = (double) horizon.toNanos();
     }
 
-    void add(long amount, long nowNanos) {
+    public void add(long amount, long nowNanos) {
         sum = get(nowNanos) + amount;
     }
 
-    double get(long nowNanos) {
+    public double get(long nowNanos) {
         if (sum == 0) {
             decayedNanos = nowNanos;
         } else if (nowNanos - decayedNanos >= STEP_NANOS) {
