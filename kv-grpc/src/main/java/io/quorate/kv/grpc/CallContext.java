@@ -48,8 +48,7 @@ public final class CallContext implements ServerInterceptor {
 
     /**
      * Refuses all calls from now on; gRPC itself would accept calls until the client has seen the
-     * server's GOAWAY. Bidirectional streams are not refused, because {@link GrpcApi#endStreams}
-     * ends them gracefully.
+     * server's GOAWAY. The streams that {@link GrpcApi#endStreams} ends gracefully are not refused.
      */
     void refuseNewCalls() {
         closing = true;
@@ -58,7 +57,7 @@ public final class CallContext implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        if (closing && call.getMethodDescriptor().getType() != MethodType.BIDI_STREAMING) {
+        if (closing && !isEndedByApi(call.getMethodDescriptor())) {
             KvFailure stopping =
                     KvFailure.answer(KvErrorCode.UNAVAILABLE, "the node is shutting down", false);
             return refuse(call, stopping.detail());
@@ -85,6 +84,12 @@ public final class CallContext implements ServerInterceptor {
                         call,
                         headers,
                         next));
+    }
+
+    private static boolean isEndedByApi(MethodDescriptor<?, ?> method) {
+        return method.getType() == MethodType.BIDI_STREAMING
+                && !NamespaceMethods.plainName(method)
+                        .equals(BatchMethod.WATCH.getFullMethodName());
     }
 
     static KvCaller callerOf(ServedConnection connection, Metadata headers) {
@@ -170,8 +175,12 @@ public final class CallContext implements ServerInterceptor {
     /** Answers a server-streaming call with the stream that {@code open} starts. */
     static <A extends Message> void stream(
             StreamObserver<A> observer, Function<KvSink<A>, KvStream> open) {
-        GrpcSink<A> sink = new GrpcSink<>((ServerCallStreamObserver<A>) observer, newUnreadBytes());
+        GrpcSink<A> sink = newSink(observer);
         sink.attach(open.apply(sink));
+    }
+
+    static <A extends Message> GrpcSink<A> newSink(StreamObserver<A> observer) {
+        return new GrpcSink<>((ServerCallStreamObserver<A>) observer, newUnreadBytes());
     }
 
     private static ServedConnection.UnreadBytes newUnreadBytes() {

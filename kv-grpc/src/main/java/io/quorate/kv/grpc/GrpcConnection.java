@@ -31,6 +31,8 @@ import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.LoadedTls;
+import io.quorate.kv.v1.WatchReply;
+import io.quorate.kv.v1.WatchRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -293,8 +295,29 @@ final class GrpcConnection implements KvConnection {
                 .asException();
     }
 
+    // The cast is safe: only a watch has such a request.
+    @SuppressWarnings("unchecked")
     @Override
     public <Q extends Message, A extends Message> KvStream open(
+            KvMethod<Q, A> method, Q request, int replies, KvSink<A> sink) {
+        if (!(request instanceof WatchRequest watch)) {
+            return openPlain(method, request, replies, sink);
+        }
+        try {
+            PacedWatch paced =
+                    new PacedWatch(
+                            calls.newCall(BatchMethod.WATCH, CallOptions.DEFAULT),
+                            (KvSink<WatchReply>) sink,
+                            () -> openPlain(method, request, replies, sink));
+            paced.start(watch, replies);
+            return paced;
+        } catch (RuntimeException e) {
+            sink.fail(GrpcErrors.failure(notStarted(e), true));
+            return KvStream.NOTHING;
+        }
+    }
+
+    private <Q extends Message, A extends Message> KvStream openPlain(
             KvMethod<Q, A> method, Q request, int replies, KvSink<A> sink) {
         GrpcStream<Q, A> stream = new GrpcStream<>(replies, sink);
         try {

@@ -23,25 +23,22 @@ final class GrpcSink<A extends Message> implements KvSink<A> {
         this.call = call;
         this.unread = unread;
         call.setOnCloseHandler(unread::close);
-        // On a disconnect, only stop counting this call's unread replies toward the connection's
-        // limit. attach() later sets a handler that also cancels the stream.
-        call.setOnCancelHandler(unread::close);
+        call.setOnCancelHandler(() -> {
+            unread.close();
+            stream.cancel();
+        });
+        call.setOnReadyHandler(() -> {
+            releaseIfRead();
+            stream.wake();
+        });
     }
 
     /**
      * Wakes the stream when the client reads, and cancels it when the client disconnects. Must be
-     * called before the gRPC method returns.
+     * called before the event that has opened the stream returns.
      */
     void attach(KvStream opened) {
         stream = opened;
-        call.setOnCancelHandler(() -> {
-            unread.close();
-            opened.cancel();
-        });
-        call.setOnReadyHandler(() -> {
-            releaseIfRead();
-            opened.wake();
-        });
         if (ended) {
             opened.cancel();
         }

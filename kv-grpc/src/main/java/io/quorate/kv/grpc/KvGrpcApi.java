@@ -8,6 +8,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCalls;
+import io.grpc.stub.StreamObserver;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 import io.quorate.kv.protocol.BufferLimit;
@@ -19,6 +20,8 @@ import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.Overload;
+import io.quorate.kv.v1.PacedWatchRequest;
+import io.quorate.kv.v1.WatchReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +45,9 @@ final class KvGrpcApi implements GrpcApi {
                         .addMethod(
                                 BatchMethod.STREAM,
                                 withinShare((stream, headers) -> serve(stream, eventLoops)))
+                        .addMethod(
+                                BatchMethod.WATCH,
+                                withinShare(ServerCalls.asyncBidiStreamingCall(this::watch)))
                         .build());
         if (context.administers()) {
             services.add(definition(GrpcMethods.ADMIN_SERVICE, KvMethod.administration()));
@@ -101,6 +107,12 @@ final class KvGrpcApi implements GrpcApi {
             KvMethod<Q, A> method) {
         return ServerCalls.asyncServerStreamingCall((request, observer) ->
                 CallContext.stream(observer, sink -> service(method).open(method, request, sink)));
+    }
+
+    private StreamObserver<PacedWatchRequest> watch(StreamObserver<WatchReply> observer) {
+        return new ServedWatch(
+                CallContext.newSink(observer),
+                (request, sink) -> service(KvMethod.WATCH).open(KvMethod.WATCH, request, sink));
     }
 
     private KvService service(KvMethod<?, ?> method) {

@@ -4,7 +4,8 @@
  *
  * <ul>
  *   <li>A client: {@code GrpcConnection} has the channel. {@code CallStream} carries many calls,
- *       and {@code GrpcStream} a stream of replies.
+ *       and {@code GrpcStream} a stream of replies. A {@code PacedWatch} limits what its {@code
+ *       ServedWatch} sends ahead.
  *   <li>A node: {@link GrpcFrontEnd} has the server and its options, {@code KvGrpcApi} the
  *       services, and {@code ServedCalls} the other end of a {@code CallStream}. {@code SharedPort}
  *       adds an {@link Http1Service} at the same port.
