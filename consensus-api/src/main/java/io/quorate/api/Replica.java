@@ -164,8 +164,10 @@ public final class Replica implements AutoCloseable {
      */
     @Nullable ConsensusError problemOf(Bytes command) {
         Objects.requireNonNull(command, "command");
+        // The sessions refuse a command that is too large, and decoding would copy it first.
         ConsensusError invalid =
                 stateMachine instanceof AbstractTypedStateMachine<?, ?> typed
+                                && command.size() <= sessions.commandBytesMax()
                         ? code.get(() -> typed.problemOf(command))
                         : null;
         return invalid == null ? callbacks.refusal() : invalid;

@@ -465,6 +465,11 @@ public interface ReplicaRuntime {
             throw NoSessions.MISSING.asException();
         }
 
+        /** The size above which every command is refused. */
+        default int commandBytesMax() {
+            return Integer.MAX_VALUE;
+        }
+
         /** As {@link Replica#propose}. */
         CompletionStage<ProposalResult> propose(Bytes command);
 

@@ -126,7 +126,7 @@ final class IdempotencyKeys {
     /** Returns the encoded outcome for a key. Only the key's first use calls {@code execute}. */
     Bytes executeOnce(
             SessionCommand.Key key, Bytes command, long nowMillis, Supplier<Bytes> execute) {
-        lastCountMax = key.keysMaxOfGroup();
+        recordLimit(key);
         int checksum = checksum(command);
         byte[] packed = byName.get(key.name());
         if (packed != null) {
@@ -147,6 +147,19 @@ final class IdempotencyKeys {
         load(used.pack());
         rows.putKey(used);
         return outcome;
+    }
+
+    /**
+     * The limit of a busy user is not the group's. Taking it for that would lower the limit with
+     * each command while a member is unheard.
+     */
+    private void recordLimit(SessionCommand.Key key) {
+        int limit = key.keysMaxOfGroup();
+        // The margin is for rounding.
+        int ofBusyUser = KeyShares.withoutReserve(lastCountMax) - 4;
+        if (!CallerIds.isKey(key.name()) || limit > lastCountMax || limit < ofBusyUser) {
+            lastCountMax = limit;
+        }
     }
 
     private void forget(byte[] packed) {

@@ -73,6 +73,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     private final EngineContext context;
     private final SubmitLimits limits;
     private final Lanes lanes;
+    private final KeyShares keyShares;
     private final ForwardLink link;
 
     private final OwnCommands own;
@@ -150,6 +151,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         this.context = context;
         this.limits = limits;
         this.lanes = lanes;
+        this.keyShares = new KeyShares(limits.keyLifetime(), lanes::nanoTime);
         this.link = linkOf(context);
         PositionMarker firstBlank = PositionMarker.firstBlank(context);
         this.own = new OwnCommands(link, lanes);
@@ -515,6 +517,14 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         return new SessionCommand.Key(limits.keyLifetime().toMillis(), keysMax(), name);
     }
 
+    /** Counts the key for its user. */
+    SessionCommand.Key keyOfCaller(String user, String key) {
+        return new SessionCommand.Key(
+                limits.keyLifetime().toMillis(),
+                keyShares.limitOf(user, keysMax()),
+                CallerIds.key(user, key));
+    }
+
     /**
      * Internal.
      *
@@ -640,6 +650,11 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                                 + SessionCommand.MARK.toHex()
                                                 + " are reserved for sessions")))
                 : running().versioning.propose(command, running().proposals);
+    }
+
+    @Override
+    public int commandBytesMax() {
+        return running().versioning.commandBytesMax();
     }
 
     @Override

@@ -267,12 +267,12 @@ final class Versioning implements ReplicatedContext.Listener {
         int required;
         boolean lacksTimers;
         try {
-            required = context.requiredBy(command);
-            lacksTimers = context.lacksTimersFor(command);
             if (command.size() > commandBytesMax) {
                 throw new ConsensusError.TooLarge("a command", command.size(), commandBytesMax)
                         .asException();
             }
+            required = context.requiredBy(command);
+            lacksTimers = context.lacksTimersFor(command);
         } catch (ConsensusException e) {
             return CompletableFuture.completedStage(Stamper.refusalOf(e));
         }

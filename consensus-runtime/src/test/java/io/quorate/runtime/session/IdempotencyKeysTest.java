@@ -71,6 +71,27 @@ class IdempotencyKeysTest {
     }
 
     @Test
+    void busyUserDoesNotLowerTheLimitWhileAMemberIsUnheard() {
+        keys.executeOnce(
+                new SessionCommand.Key(1, 3_000_001, Bytes.utf8("k")),
+                Bytes.EMPTY,
+                0,
+                () -> Bytes.EMPTY);
+        KeyShares shares = new KeyShares(Duration.ofHours(1), () -> 0);
+        for (int i = 0; i < 50_000; i++) {
+            shares.limitOf("busy", 3_000_001);
+        }
+        SessionCommand.Key busy =
+                new SessionCommand.Key(
+                        1, shares.limitOf("busy", 3_000_001), CallerIds.key("busy", "k"));
+        assertThat(busy.keysMax()).isLessThan(shares.limitOf("other", 3_000_001));
+
+        keys.executeOnce(busy.asSent(0, 3_000_001), Bytes.EMPTY, 0, () -> Bytes.EMPTY);
+
+        assertThat(keys.countMax(SubmitLimits.DEFAULT, Long.MAX_VALUE, false)).isEqualTo(3_000_001);
+    }
+
+    @Test
     void whileAMemberIsUnheardTheDefaultLimitStaysAsItWas() {
         assertThat(keys.countMax(SubmitLimits.DEFAULT, Long.MAX_VALUE, false)).isEqualTo(1_000_000);
 
