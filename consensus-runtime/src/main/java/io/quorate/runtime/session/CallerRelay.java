@@ -169,7 +169,7 @@ public final class CallerRelay {
     }
 
     private SessionCommand.@Nullable Key keyOf(String user, CallerCommand call) {
-        return call.key().isEmpty() ? null : replica.keyOf(CallerIds.key(user, call.key()));
+        return call.key().isEmpty() ? null : replica.keyOfCaller(user, call.key());
     }
 
     /**

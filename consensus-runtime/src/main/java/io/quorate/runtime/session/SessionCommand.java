@@ -166,9 +166,13 @@ sealed interface SessionCommand {
      * lifetime and the number of such keys.
      */
     record Key(long lifetimeMillis, int keysMax, Bytes name) {
-        /** Remote callers leave the last quarter of the keys to the replicas. */
+        /**
+         * Remote callers leave the last quarter of the keys to the replicas, or more by their
+         * {@link KeyShares}.
+         */
         Key asSent(long millis, int countMax) {
-            int allowed = CallerIds.isKey(name) ? countMax - countMax / 4 : countMax;
+            int allowed =
+                    CallerIds.isKey(name) ? Math.min(keysMax, countMax - countMax / 4) : countMax;
             return new Key(lifetimeMillis + millis, allowed, name);
         }
 
