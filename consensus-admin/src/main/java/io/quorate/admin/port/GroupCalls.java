@@ -30,6 +30,7 @@ import io.quorate.group.v1.QueryRequest;
 import io.quorate.group.v1.Result;
 import io.quorate.group.v1.SubmitReply;
 import io.quorate.group.v1.SubmitRequest;
+import io.quorate.runtime.caller.Asker;
 import io.quorate.runtime.caller.CallerService;
 import io.quorate.runtime.session.CallerCommand;
 import java.time.Duration;
@@ -48,20 +49,25 @@ import java.util.function.Supplier;
 final class GroupCalls {
 
     static final String SUBMIT = "Submit";
+    static final String QUERY = "Query";
 
     /** Finds the service of a group, which is absent from a request for the port's only one. */
     interface Services {
         CallerService of(OptionalInt group, String user);
     }
 
-    /** A method with one reply, whose handler gets the user and the request. */
-    private record Method<Q>(
-            Role role,
-            Parser<Q> requests,
-            BiFunction<String, Q, CompletionStage<? extends Message>> handler) {
+    /**
+     * Serves a request. Only a query heeds its asker: all else goes on when its caller has left.
+     */
+    private interface Handler<Q> {
+        CompletionStage<? extends Message> serve(String user, Q request, Asker asker);
+    }
 
-        CompletionStage<? extends Message> call(String user, ByteString request) {
-            return handler.apply(user, parse(requests, request));
+    /** A method with one reply. */
+    private record Method<Q>(Role role, Parser<Q> requests, Handler<Q> handler) {
+
+        CompletionStage<? extends Message> call(String user, ByteString request, Asker asker) {
+            return handler.serve(user, parse(requests, request), asker);
         }
     }
 
@@ -77,8 +83,11 @@ final class GroupCalls {
             Map.of(
                     "Members",
                     method(Role.READ, MembersRequest.parser(), this::members),
-                    "Query",
-                    method(Role.READ, QueryRequest.parser(), this::query),
+                    QUERY,
+                    new Method<>(
+                            Role.READ,
+                            DiscardUnknownFieldsParser.wrap(QueryRequest.parser()),
+                            this::query),
                     SUBMIT,
                     method(Role.WRITE, SubmitRequest.parser(), this::submit),
                     "OpenSession",
@@ -96,7 +105,10 @@ final class GroupCalls {
             Role role,
             Parser<Q> requests,
             BiFunction<String, Q, CompletionStage<? extends Message>> handler) {
-        return new Method<>(role, DiscardUnknownFieldsParser.wrap(requests), handler);
+        return new Method<>(
+                role,
+                DiscardUnknownFieldsParser.wrap(requests),
+                (user, request, asker) -> handler.apply(user, request));
     }
 
     /** The methods with one reply. */
@@ -108,8 +120,9 @@ final class GroupCalls {
         return find(method).role;
     }
 
-    CompletionStage<? extends Message> call(String method, String user, ByteString request) {
-        return find(method).call(user, request);
+    CompletionStage<? extends Message> call(
+            String method, String user, ByteString request, Asker asker) {
+        return find(method).call(user, request, asker);
     }
 
     private Method<?> find(String name) {
@@ -167,7 +180,7 @@ final class GroupCalls {
                 .thenApply(closed -> CloseSessionReply.getDefaultInstance());
     }
 
-    private CompletionStage<QueryReply> query(String user, QueryRequest request) {
+    private CompletionStage<QueryReply> query(String user, QueryRequest request, Asker asker) {
         CallerService service =
                 service(request.hasGroup(), request.getGroup(), request.getCluster(), user);
         String name = request.getName();
@@ -175,8 +188,11 @@ final class GroupCalls {
         CompletionStage<Positioned<EncodedResult>> read =
                 request.hasAtLeast()
                         ? service.queryAt(
-                                name, argument, checked(() -> Position.parse(request.getAtLeast())))
-                        : service.query(name, argument, checked(() -> modeOf(request)));
+                                name,
+                                argument,
+                                checked(() -> Position.parse(request.getAtLeast())),
+                                asker)
+                        : service.query(name, argument, checked(() -> modeOf(request)), asker);
         return read.thenApply(done ->
                 QueryReply.newBuilder()
                         .setPosition(done.position().toString())
@@ -190,8 +206,11 @@ final class GroupCalls {
                 : ReadMode.LINEARIZABLE;
     }
 
-    Following following(String user, ByteString bytes) {
-        FeedRequest request = parse(FEED_REQUESTS, bytes);
+    static FeedRequest feedRequest(ByteString bytes) {
+        return parse(FEED_REQUESTS, bytes);
+    }
+
+    Following following(String user, FeedRequest request) {
         return new Following(
                 service(request.hasGroup(), request.getGroup(), request.getCluster(), user),
                 checked(() -> FeedPlace.parse(request.getAfter())));
@@ -212,14 +231,17 @@ final class GroupCalls {
     }
 
     private Result resultOf(EncodedResult result) {
+        return GroupMessages.toMessage(limited(result));
+    }
+
+    /** A result that is too large for the port becomes a lost one. */
+    EncodedResult limited(EncodedResult result) {
         int bytes = result.body().size();
-        return GroupMessages.toMessage(
-                bytes <= resultBytesMax
-                        ? result
-                        : EncodedResult.lost(
-                                new ConsensusError.TooLarge("a result", bytes, resultBytesMax)
-                                                .message()
-                                        + ", which is half of the client port's buffered_bytes_max"));
+        return bytes <= resultBytesMax
+                ? result
+                : EncodedResult.lost(
+                        new ConsensusError.TooLarge("a result", bytes, resultBytesMax).message()
+                                + ", which is half of the client port's buffered_bytes_max");
     }
 
     private CallerService service(boolean hasGroup, int group, String cluster, String user) {
@@ -232,7 +254,7 @@ final class GroupCalls {
         return service;
     }
 
-    private static <Q> Q parse(Parser<Q> parser, ByteString request) {
+    static <Q> Q parse(Parser<Q> parser, ByteString request) {
         try {
             return parser.parseFrom(request);
         } catch (InvalidProtocolBufferException e) {

@@ -64,6 +64,11 @@ final class GroupMethods extends HandlerRegistry {
                 Role.READ,
                 (call, headers) -> new ServedFeed(port, call, headers, feeds));
         add(
+                "PacedFeed",
+                MethodType.BIDI_STREAMING,
+                Role.READ,
+                (call, headers) -> new ServedFeed(port, call, headers, feeds));
+        add(
                 "Stream",
                 MethodType.BIDI_STREAMING,
                 Role.READ,

@@ -14,17 +14,24 @@ import io.quorate.admin.wire.ErrorCode;
 import io.quorate.admin.wire.GroupMessages;
 import io.quorate.admin.wire.Headers;
 import io.quorate.admin.wire.Role;
+import io.quorate.api.EncodedResult;
 import io.quorate.api.session.CallerFailure;
 import io.quorate.group.v1.Answer;
 import io.quorate.group.v1.Failure;
+import io.quorate.runtime.caller.Asker;
 import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One gRPC call at a client port, with its caller's rights and the memory of its replies. Only the
- * event loop uses it.
+ * event loop uses it, except that requests end on any thread.
  */
 abstract class ServedCall extends ServerCall.Listener<byte[]> {
 
@@ -78,8 +85,11 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
     /** The replies that the caller has yet to take. */
     final PortMemory.Hold unread;
 
-    /** The requests that run, which go on when their caller has left. */
+    /** The requests that run, with their answers. They may outlast their caller. */
     private final PortMemory.Hold running;
+
+    /** The queries that are not answered yet, by their IDs. Any thread removes them. */
+    private final Map<Long, Running> queries = new ConcurrentHashMap<>();
 
     private final Caller caller;
     private boolean hasEnded;
@@ -130,25 +140,76 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
             receiver.accept(failed(id, port.memory.overloaded()));
             return;
         }
-        Consumer<Reply> onEnd =
-                reply -> {
-                    running.add(-bytes);
-                    receiver.accept(reply);
-                };
+        Running started = new Running(id, method, bytes, receiver);
+        if (started.isQuery) {
+            queries.put(id, started);
+        }
         try {
             port.calls
-                    .call(method, users.apply(port.calls.roleOf(method)), request)
-                    .whenComplete((reply, failure) ->
-                            onEnd.accept(
-                                    failure == null
-                                            ? counted(new Reply(id, reply), method)
-                                            : failed(id, CallerFailure.of(failure))));
+                    .call(
+                            method,
+                            users.apply(port.calls.roleOf(method)),
+                            request,
+                            new Asker(started.departure, started::keep))
+                    .whenComplete(started::end);
         } catch (RuntimeException e) {
-            onEnd.accept(failed(id, CallerFailure.of(e)));
+            started.end(null, e);
         }
     }
 
-    private Reply counted(Reply reply, String method) {
+    /** Drops a query, unless it has begun. It is answered in either case. */
+    final void cancel(long id) {
+        Running query = queries.get(id);
+        if (query != null) {
+            query.departure.complete(true);
+        }
+    }
+
+    /** A request from its arrival to its reply. */
+    private final class Running {
+        private final long id;
+        private final String method;
+        private final boolean isQuery;
+        private final Consumer<Reply> receiver;
+        private final CompletableFuture<Boolean> departure = new CompletableFuture<>();
+
+        /** Its part of {@link #running}. The threads that use it follow each other. */
+        private long bytes;
+
+        Running(long id, String method, long bytes, Consumer<Reply> receiver) {
+            this.id = id;
+            this.method = method;
+            this.isQuery = method.equals(GroupCalls.QUERY);
+            this.bytes = bytes;
+            this.receiver = receiver;
+        }
+
+        /** Many queries may run in a row, before the first of their answers becomes a reply. */
+        EncodedResult keep(EncodedResult answer) {
+            EncodedResult kept = port.calls.limited(answer);
+            int size = kept.body().size();
+            if (size > SMALL_REPLY_BYTES) {
+                if (!running.tryAdd(size)) {
+                    throw port.memory.overloaded();
+                }
+                bytes += size;
+            }
+            return kept;
+        }
+
+        void end(@Nullable Message reply, @Nullable Throwable failure) {
+            if (isQuery) {
+                queries.remove(id, this);
+            }
+            running.add(-bytes);
+            receiver.accept(
+                    reply == null
+                            ? failed(id, CallerFailure.of(Objects.requireNonNull(failure)))
+                            : counted(new Reply(id, reply), method));
+        }
+    }
+
+    final Reply counted(Reply reply, String method) {
         if (reply.body.getSerializedSize() <= SMALL_REPLY_BYTES) {
             unread.add(reply.heapBytes());
             return reply;
@@ -167,7 +228,7 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
                         : full);
     }
 
-    private Reply failed(long id, CallerFailure failure) {
+    final Reply failed(long id, CallerFailure failure) {
         Reply reply = new Reply(id, GroupMessages.toMessage(failure));
         unread.add(reply.heapBytes());
         return reply;
@@ -225,5 +286,6 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
     public void onComplete() {
         hasEnded = true;
         unread.close();
+        queries.keySet().forEach(this::cancel);
     }
 }

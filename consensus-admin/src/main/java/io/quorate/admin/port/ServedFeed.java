@@ -4,6 +4,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.quorate.admin.wire.BatchCodec;
+import io.quorate.admin.wire.GroupMessages;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
@@ -13,6 +14,7 @@ import io.quorate.api.session.CallerFailure;
 import io.quorate.api.support.QueuedOnce;
 import io.quorate.group.v1.FeedEntry;
 import io.quorate.group.v1.FeedReply;
+import io.quorate.group.v1.FeedRequest;
 import io.quorate.runtime.caller.CallerService;
 import java.util.Set;
 import java.util.concurrent.Flow;
@@ -48,6 +50,11 @@ final class ServedFeed extends ServedCall {
     /** The replica's applied position when the last heartbeat was due. */
     private long applied;
 
+    /** What the replies may cost in all, or 0 for no limit; and what they have cost. */
+    private long credit;
+
+    private long cost;
+
     private boolean hasRequest;
     private boolean awaitsEvent;
 
@@ -64,16 +71,20 @@ final class ServedFeed extends ServedCall {
 
     @Override
     public void onMessage(byte[] request) {
-        if (hasRequest) {
+        if (hasEnded()) {
             return;
         }
-        hasRequest = true;
         try {
-            follow(
-                    port.calls()
-                            .following(
-                                    user(Role.READ, METHOD),
-                                    UnsafeByteOperations.unsafeWrap(request)));
+            FeedRequest parsed = GroupCalls.feedRequest(UnsafeByteOperations.unsafeWrap(request));
+            credit = parsed.getCredit();
+            if (hasRequest) {
+                // Each message uses up one of those that were asked for.
+                call.request(1);
+                onReady();
+            } else {
+                hasRequest = true;
+                follow(port.calls().following(user(Role.READ, METHOD), parsed));
+            }
         } catch (RuntimeException e) {
             fail(CallerFailure.of(e));
         }
@@ -104,7 +115,9 @@ final class ServedFeed extends ServedCall {
         if (!hasEnded() && call.isReady()) {
             unread.add(-writtenBytes);
             writtenBytes = 0;
-            sendBatch();
+            if (hasCredit()) {
+                sendBatch();
+            }
             requestEvent();
         }
     }
@@ -123,7 +136,16 @@ final class ServedFeed extends ServedCall {
         batch = FeedReply.newBuilder();
         writtenBytes += batchBytes;
         batchBytes = 0;
-        call.sendMessage(message);
+        send(message);
+    }
+
+    private boolean hasCredit() {
+        return credit == 0 || Long.compareUnsigned(cost, credit) < 0;
+    }
+
+    private void send(byte[] reply) {
+        cost += GroupMessages.costOfReply(reply.length);
+        call.sendMessage(reply);
     }
 
     /**
@@ -137,8 +159,12 @@ final class ServedFeed extends ServedCall {
         EngineStatus status = followed.status();
         boolean isStalled = status.applied() == applied && applied < status.decided();
         applied = status.applied();
-        if (status.leader().isPresent() && !isStalled && batchBytes == 0 && call.isReady()) {
-            call.sendMessage(new byte[0]);
+        if (status.leader().isPresent()
+                && !isStalled
+                && batchBytes == 0
+                && call.isReady()
+                && hasCredit()) {
+            send(new byte[0]);
         }
     }
 

@@ -2,6 +2,8 @@ package io.quorate.admin.port;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.Parser;
 import com.google.protobuf.WireFormat;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -11,6 +13,8 @@ import io.quorate.api.Burst;
 import io.quorate.api.session.CallerFailure;
 import io.quorate.api.support.QueuedOnce;
 import io.quorate.group.v1.Call;
+import io.quorate.group.v1.CancelReply;
+import io.quorate.group.v1.CancelRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -24,6 +28,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * complete while a batch is being written form the next batch.
  */
 final class ServedStream extends ServedCall {
+
+    private static final String CANCEL = "Cancel";
+    private static final Parser<CancelRequest> CANCEL_REQUESTS =
+            DiscardUnknownFieldsParser.wrap(CancelRequest.parser());
 
     private record Request(long id, String method, ByteString body) {}
 
@@ -92,15 +100,31 @@ final class ServedStream extends ServedCall {
     }
 
     private void run(Request request, Map<Role, String> admitted) {
+        if (request.method.equals(CANCEL)) {
+            send(cancel(request));
+            return;
+        }
         run(
                 request.id,
                 request.method,
                 request.body,
                 role -> admitted.computeIfAbsent(role, needed -> user(needed, request.method)),
-                reply -> {
-                    replies.add(reply);
-                    flush.request();
-                });
+                this::send);
+    }
+
+    /** A cancellation frees memory, so it is not refused for the lack of it. */
+    private Reply cancel(Request request) {
+        try {
+            cancel(GroupCalls.parse(CANCEL_REQUESTS, request.body).getCall());
+            return counted(new Reply(request.id, CancelReply.getDefaultInstance()), CANCEL);
+        } catch (CallerFailure unreadable) {
+            return failed(request.id, unreadable);
+        }
+    }
+
+    private void send(Reply reply) {
+        replies.add(reply);
+        flush.request();
     }
 
     @Override

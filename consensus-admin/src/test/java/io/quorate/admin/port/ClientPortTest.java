@@ -36,11 +36,14 @@ import io.quorate.api.support.OpenParts;
 import io.quorate.group.v1.Answer;
 import io.quorate.group.v1.AnswerBatch;
 import io.quorate.group.v1.CallBatch;
+import io.quorate.group.v1.CancelRequest;
 import io.quorate.group.v1.Failure;
 import io.quorate.group.v1.FeedEntry;
 import io.quorate.group.v1.FeedReply;
+import io.quorate.group.v1.FeedRequest;
 import io.quorate.group.v1.OpenSessionRequest;
 import io.quorate.group.v1.SubmitReply;
+import io.quorate.group.v1.SubmitRequest;
 import io.quorate.process.UnusedPorts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -350,6 +353,27 @@ class ClientPortTest {
                 failureOf(() -> alice.submit(command("2").setKey("k"))), "INVALID", "already used");
     }
 
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void busyUserLeavesKeysToTheOthers(boolean inSession) throws IOException, InterruptedException {
+        String first = TokenText.make("alice");
+        String second = TokenText.make("bob");
+        start(
+                builder(tally, users(Map.of(first, Role.WRITE, second, Role.WRITE)))
+                        .limits(SubmitLimits.DEFAULT.withKeys(Duration.ofHours(1), 32)));
+        GroupCaller alice = connect(first);
+        String session = inSession ? alice.open() : "";
+        IntFunction<SubmitRequest.Builder> keyed =
+                number -> command("1", session, inSession ? number : 0).setKey("k" + number);
+        for (int number = 1; number <= 21; number++) {
+            alice.result(keyed.apply(number));
+        }
+
+        assertThat(failureOf(() -> alice.submit(keyed.apply(22))).getMessage()).contains("keys");
+        assertThat(alice.result(command("1").setKey("k1"))).isEqualTo("1");
+        assertThat(connect(second).result(command("1").setKey("k"))).isEqualTo("22");
+    }
+
     @Test
     void callersLeaveKeysToTheReplicas() throws InterruptedException {
         GroupCaller caller =
@@ -490,6 +514,56 @@ class ClientPortTest {
             caller.result(command("1"));
         }
         assertThat(own).isCompleted();
+    }
+
+    @Test
+    void cancelledQueryNoLongerWaitsForItsPosition() throws InterruptedException {
+        GroupCaller caller =
+                start(
+                        builder(tally, Map.of())
+                                .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofHours(1))));
+        String applied = caller.submit(command("1")).getPosition();
+        String ahead = applied.substring(0, applied.indexOf('-') + 1) + 20;
+        Batches stream = new Batches(caller);
+        stream.call.request(Integer.MAX_VALUE);
+        stream.send(1, "Query", id -> named("sum").setAtLeast(ahead).build());
+
+        stream.send(1, "Cancel", id -> CancelRequest.newBuilder().setCall(1).build());
+
+        assertThat(List.of(stream.answers.take(), stream.answers.take()))
+                .extracting(answer -> answer.getFailure().getCode())
+                .containsExactlyInAnyOrder("", "UNAVAILABLE");
+    }
+
+    @Test
+    void feedStopsAtItsCreditUntilThatRises() throws Exception {
+        GroupCaller caller = start(Map.of());
+        BlockingQueue<byte[]> replies = new LinkedBlockingQueue<>();
+        ClientCall<byte[], byte[]> feed =
+                caller.client()
+                        .start(
+                                GroupCaller.SERVICE + "PacedFeed",
+                                new ClientCall.Listener<>() {
+                                    @Override
+                                    public void onMessage(byte[] reply) {
+                                        replies.add(reply);
+                                    }
+                                });
+        feed.request(Integer.MAX_VALUE);
+        feed.sendMessage(
+                FeedRequest.newBuilder().setAfter(START).setCredit(1).build().toByteArray());
+        caller.result(command("1"));
+        replies.take();
+
+        caller.result(command("2"));
+        assertThat(caller.sum()).isEqualTo(3);
+        assertThat(replies).isEmpty();
+
+        feed.sendMessage(FeedRequest.newBuilder().setCredit(1 << 20).build().toByteArray());
+        while (FeedReply.parseFrom(replies.take()).getEntriesList().stream()
+                .noneMatch(entry -> entry.getCommand().toStringUtf8().equals("2"))) {
+            assertThat(replica.failure()).isEmpty();
+        }
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.quorate.api.PlaceGoneException;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
+import io.quorate.api.ReadResult;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.api.VersionedStateMachine;
@@ -23,6 +24,7 @@ import io.quorate.api.session.CallerFailure;
 import io.quorate.api.session.ClusterCheck;
 import io.quorate.api.support.FutureFailure;
 import io.quorate.runtime.group.Group;
+import io.quorate.runtime.host.AnswerRoom;
 import io.quorate.runtime.session.CallerCommand;
 import io.quorate.runtime.session.ReplicaSessions;
 import java.util.Map;
@@ -56,6 +58,7 @@ public final class CallerService {
     private final ReplicaSessions sessions;
     private final StateMachine state;
     private final StateReads reads;
+    private final AnswerRoom answers;
     private final Decoding decoding;
     private final LongSupplier random;
     private final ClusterCheck cluster;
@@ -68,6 +71,7 @@ public final class CallerService {
             ConsensusEngine engine,
             ReplicaSessions sessions,
             StateReads reads,
+            AnswerRoom answers,
             Decoding decoding,
             LongSupplier random,
             ClusterCheck cluster) {
@@ -77,6 +81,7 @@ public final class CallerService {
         this.sessions = sessions;
         this.state = context.stateMachine();
         this.reads = reads;
+        this.answers = answers;
         this.decoding = decoding;
         this.random = random;
     }
@@ -89,6 +94,7 @@ public final class CallerService {
                 group.engine(),
                 group.sessions().orElseThrow(),
                 new StateReads.OfReplica(replica),
+                group.answerRoom(),
                 decoding,
                 random,
                 group.clusterCheck());
@@ -168,23 +174,45 @@ public final class CallerService {
 
     /** Runs a declared query with the freshness of {@code mode}. */
     public CompletionStage<Positioned<EncodedResult>> query(
-            String name, Bytes argument, ReadMode mode) {
-        return query(name, argument, query -> reads.read(mode, query));
+            String name, Bytes argument, ReadMode mode, Asker asker) {
+        return query(name, argument, asker, query -> reads.read(mode, query));
     }
 
     /** Runs a declared query once this replica has applied a position. */
     public CompletionStage<Positioned<EncodedResult>> queryAt(
-            String name, Bytes argument, Position at) {
-        return query(name, argument, query -> reads.readAt(at, query));
+            String name, Bytes argument, Position at, Asker asker) {
+        return query(
+                name,
+                argument,
+                asker,
+                query -> reach(at, asker).thenCompose(ready -> reads.readAt(at, query)));
+    }
+
+    /** Waits for a position, but no longer than the caller does. */
+    private CompletionStage<?> reach(Position at, Asker asker) {
+        CompletableFuture<ReadResult> wait = sessions.positions().await(at).toCompletableFuture();
+        asker.departure()
+                .thenRun(() -> wait.complete(new ReadResult.Refused(new ConsensusError.Closed())));
+        return wait.thenAccept(result -> {
+            if (result instanceof ReadResult.Refused refused) {
+                throw refused.error().asException();
+            }
+        });
     }
 
     private <T> CompletionStage<T> query(
             String name,
             Bytes argument,
+            Asker asker,
             Function<Supplier<EncodedResult>, CompletionStage<T>> read) {
         return answer(() ->
                 bind(name, argument)
-                        .thenCompose(query -> sessions.callers().read(() -> read.apply(query))));
+                        .thenCompose(query ->
+                                sessions.callers()
+                                        .read(() ->
+                                                read.apply(() ->
+                                                        answers.run(() ->
+                                                                asker.run(query, answers))))));
     }
 
     private CompletionStage<Supplier<EncodedResult>> bind(String name, Bytes argument) {

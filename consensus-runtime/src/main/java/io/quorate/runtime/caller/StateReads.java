@@ -5,6 +5,7 @@ import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
 import io.quorate.api.Replica;
+import io.quorate.runtime.group.Group;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -15,18 +16,18 @@ public interface StateReads {
 
     CompletionStage<Positioned<EncodedResult>> readAt(Position at, Supplier<EncodedResult> query);
 
-    /** On the callback threads of an application's replica. */
+    /** On the callback threads of an application's replica, apart from its own calls. */
     record OfReplica(Replica replica) implements StateReads {
         @Override
         public CompletionStage<Positioned<EncodedResult>> read(
                 ReadMode mode, Supplier<EncodedResult> query) {
-            return replica.readWithPosition(mode, query);
+            return Group.of(replica).callRemotely(() -> replica.readWithPosition(mode, query));
         }
 
         @Override
         public CompletionStage<Positioned<EncodedResult>> readAt(
                 Position at, Supplier<EncodedResult> query) {
-            return replica.readAt(at, query);
+            return Group.of(replica).callRemotely(() -> replica.readAt(at, query));
         }
     }
 }

@@ -36,6 +36,7 @@ import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.history.RestoredFrom;
+import io.quorate.runtime.host.AnswerRoom;
 import io.quorate.runtime.host.CallbackThreads;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.MemoryBudget;
@@ -56,6 +57,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -102,6 +104,8 @@ public final class Group implements AutoCloseable {
     private final Supplier<Optional<String>> history;
     private final ClusterCheck clusterCheck;
     private final List<Supplier<List<Concern>>> concerns = new CopyOnWriteArrayList<>();
+
+    private final AnswerRoom answerRoom = new AnswerRoom();
 
     /** Null unless an application uses the group. */
     private volatile @Nullable CallbackThreads threads;
@@ -377,6 +381,15 @@ public final class Group implements AutoCloseable {
             threads = present;
         }
         return present;
+    }
+
+    public AnswerRoom answerRoom() {
+        return answerRoom;
+    }
+
+    /** As {@link CallbackThreads#callRemotely}. */
+    public <T> T callRemotely(Supplier<T> call) {
+        return Objects.requireNonNull(threads).callRemotely(call);
     }
 
     Callbacks callbacks() {

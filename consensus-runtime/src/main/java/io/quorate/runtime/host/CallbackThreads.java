@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Internal.
  *
  * <p>A callback may wait for a call that it makes. So while it runs, the results of its calls do
- * not queue behind it, but take a {@link CallbackLane} of their own.
+ * not queue behind it, but take a {@link CallbackLane} of their own. So do the queries of remote
+ * callers, so that the application's own results never wait behind them.
  *
  * @hidden
  */
@@ -48,6 +50,9 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
 
     private final MemoryBudget.Share memory;
 
+    /** Stands for all remote callers, as a callback that never ends. */
+    private final Callback remote = new Callback(null);
+
     /** The waiting results that exceed the share of memory. */
     private final AtomicInteger uncounted = new AtomicInteger();
 
@@ -72,11 +77,44 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
     }
 
     private CallbackLane newLane(int threadsMax) {
+        return newLane(ownsPool ? pool::execute : pool.newLaneOfGroup(), threadsMax);
+    }
+
+    private CallbackLane newLane(Executor threads, int threadsMax) {
         return new CallbackLane(
-                ownsPool ? pool::execute : pool.newLaneOfGroup(),
+                threads,
                 task -> pool.watchAfter(BLOCKED_AFTER, task),
                 System::nanoTime,
                 threadsMax);
+    }
+
+    private CallbackLane newRemoteLane() {
+        CallbackLane lane =
+                newLane(
+                        ownsPool ? pool::execute : pool.newRemoteLaneOfGroup(),
+                        BLOCKED_THREADS_MAX);
+        lanes.add(lane);
+        return lane;
+    }
+
+    /**
+     * Makes a call of the replica on behalf of a remote caller.
+     *
+     * @throws io.quorate.api.ConsensusException if the earlier queries of such callers do not keep
+     *     up
+     */
+    public <T> T callRemotely(Supplier<T> call) {
+        ConsensusError refusal = remote.ownLane().refusal();
+        if (refusal != null) {
+            throw refusal.asException();
+        }
+        Callback outer = CURRENT.get();
+        CURRENT.set(remote);
+        try {
+            return call.get();
+        } finally {
+            CURRENT.set(outer);
+        }
     }
 
     @Override
@@ -197,7 +235,7 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
 
         synchronized CallbackLane ownLane() {
             if (lane == null) {
-                lane = newLane(BLOCKED_THREADS_MAX);
+                lane = equals(remote) ? newRemoteLane() : newLane(BLOCKED_THREADS_MAX);
             }
             return lane;
         }

@@ -35,17 +35,20 @@ public final class CallbackPool implements AutoCloseable {
 
     private final BiConsumer<Duration, Runnable> watchdog;
     private final PassQueue passes;
+    private final PassQueue remotePasses;
 
     public CallbackPool() {
         CoarseTimer coarse = new CoarseTimer(timer);
         this.watchdog = (delay, task) -> coarse.schedule(delay.toNanos(), task);
         this.passes = coarse.passesOn(workers);
+        this.remotePasses = coarse.passesOn(workers);
     }
 
     /** Creates a pool whose groups' callbacks run on other threads, such as simulated ones. */
     public CallbackPool(PassQueue passes, BiConsumer<Duration, Runnable> watchdog) {
         this.watchdog = watchdog;
         this.passes = passes;
+        this.remotePasses = passes;
     }
 
     /**
@@ -53,6 +56,13 @@ public final class CallbackPool implements AutoCloseable {
      */
     public Executor newLaneOfGroup() {
         return passes.newLane();
+    }
+
+    /**
+     * As {@link #newLaneOfGroup}, for remote callers' queries, which share no thread with those.
+     */
+    public Executor newRemoteLaneOfGroup() {
+        return remotePasses.newLane();
     }
 
     /** As {@link #schedule}, for a task that may be a little late, and is never cancelled. */

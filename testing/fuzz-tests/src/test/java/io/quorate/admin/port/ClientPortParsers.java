@@ -104,7 +104,9 @@ public final class ClientPortParsers {
                         () -> List.of(Bytes.wrap(request.toByteArray())),
                         bytes ->
                                 Served.CALLS.following(
-                                        "", ByteString.copyFrom(bytes.toByteArray())))
+                                        "",
+                                        GroupCalls.feedRequest(
+                                                ByteString.copyFrom(bytes.toByteArray()))))
                 .refusingWith(CallerFailure.class);
     }
 

@@ -16,6 +16,7 @@ import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteGroup;
 import io.quorate.runtime.caller.CallerService;
 import io.quorate.runtime.caller.Decoding;
+import io.quorate.runtime.host.AnswerRoom;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
@@ -180,6 +181,7 @@ public final class RemoteWorld implements SimServer {
                             started,
                             sessions,
                             new InPlaceReads(sessions),
+                            new AnswerRoom(),
                             Decoding.IN_PLACE,
                             host.random("port")::nextLong,
                             new ClusterCheck(

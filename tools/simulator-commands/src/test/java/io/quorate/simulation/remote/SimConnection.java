@@ -25,6 +25,7 @@ import io.quorate.group.v1.QueryReply;
 import io.quorate.group.v1.QueryRequest;
 import io.quorate.group.v1.SubmitReply;
 import io.quorate.group.v1.SubmitRequest;
+import io.quorate.runtime.caller.Asker;
 import io.quorate.runtime.caller.CallerService;
 import io.quorate.runtime.session.CallerCommand;
 import io.quorate.testkit.sim.SimHost;
@@ -138,13 +139,18 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
             CallerService service, QueryRequest query) {
         Bytes argument = GroupMessages.bytesOf(query.getArgument());
         return query.hasAtLeast()
-                ? service.queryAt(query.getName(), argument, Position.parse(query.getAtLeast()))
+                ? service.queryAt(
+                        query.getName(),
+                        argument,
+                        Position.parse(query.getAtLeast()),
+                        Asker.patient())
                 : service.query(
                         query.getName(),
                         argument,
                         query.hasStaleMillis()
                                 ? new ReadMode.Stale(Duration.ofMillis(query.getStaleMillis()))
-                                : ReadMode.LINEARIZABLE);
+                                : ReadMode.LINEARIZABLE,
+                        Asker.patient());
     }
 
     private static MembersReply replyOf(CallerService.Members members) {
