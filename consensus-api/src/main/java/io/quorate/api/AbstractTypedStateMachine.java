@@ -144,7 +144,8 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
      * Decodes a result of {@link #apply}.
      *
      * @throws CommandFailedException if {@code execute} threw an exception
-     * @throws IllegalStateException if the command was applied, but the codec failed on its result
+     * @throws IllegalStateException if the command was applied, but the codec failed on its result,
+     *     or that has more than 32 MiB
      */
     public final R decodeResult(Bytes result) {
         return EncodedResult.parse(result).decode(results);
@@ -221,7 +222,7 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
     /** The result of a command that has returned. */
     final Bytes encodeResult(Decision decision, @Nullable R result) {
         try {
-            return EncodedResult.of(result, results).stored();
+            return EncodedResult.ofCommand(result, results).stored();
         } catch (Error e) {
             throw blame(decision, e);
         }

@@ -32,6 +32,12 @@ public record EncodedResult(Kind kind, Bytes body) {
         }
     }
 
+    /**
+     * The largest value of a command. Sessions keep results, so this is the same at all replicas. A
+     * heap of 256 MiB has room for one of this size with its copies.
+     */
+    static final int COMMAND_VALUE_BYTES_MAX = 32 << 20;
+
     public static final EncodedResult NULL = new EncodedResult(Kind.NULL, Bytes.EMPTY);
 
     public static EncodedResult value(Bytes encoded) {
@@ -59,6 +65,17 @@ public record EncodedResult(Kind kind, Bytes body) {
             ApplicationCode.rethrowIfError(e);
             return lost(e.toString());
         }
+    }
+
+    /** As {@link #of}, for a command, whose result is lost if it is too large to be kept. */
+    static <R> EncodedResult ofCommand(@Nullable R result, Codec<R> codec) {
+        EncodedResult encoded = of(result, codec);
+        int bytes = encoded.body.size();
+        return bytes <= COMMAND_VALUE_BYTES_MAX
+                ? encoded
+                : lost(
+                        new ConsensusError.TooLarge("a result", bytes, COMMAND_VALUE_BYTES_MAX)
+                                .message());
     }
 
     /** Reads what a typed state machine's {@code apply} has returned. */
@@ -100,5 +117,14 @@ public record EncodedResult(Kind kind, Bytes body) {
                             "the command was applied, but its result cannot be encoded: "
                                     + body.toUtf8());
         };
+    }
+
+    /** As {@link #decode}, for the answer to a query. */
+    public <R> R decodeAnswer(Codec<R> codec) {
+        if (kind == Kind.LOST) {
+            throw new IllegalStateException(
+                    "the query has run, but its answer cannot be sent: " + body.toUtf8());
+        }
+        return decode(codec);
     }
 }
