@@ -19,10 +19,8 @@ import io.quorate.api.TypedFeed;
 import io.quorate.api.TypedReplica;
 import io.quorate.client.group.ClientHost;
 import io.quorate.client.group.GroupClient;
-import io.quorate.client.group.Receiver;
 import io.quorate.group.v1.QueryReply;
 import io.quorate.group.v1.QueryRequest;
-import io.quorate.group.v1.Result;
 import io.quorate.group.v1.SubmitReply;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -133,7 +131,7 @@ public final class RemoteGroup<C, R> {
     }
 
     private R resultOf(SubmitReply reply) {
-        return decode(reply.getResult(), results);
+        return GroupMessages.resultOf(reply.getResult()).decode(results);
     }
 
     private Positioned<R> positionedOf(SubmitReply reply) {
@@ -142,17 +140,14 @@ public final class RemoteGroup<C, R> {
 
     /**
      * Runs a query that the state machine has declared, on a state that contains every write
-     * acknowledged before this call.
+     * acknowledged before this call. If you cancel or complete the returned future, or the call
+     * times out, the replica drops the query unless it has begun.
      *
      * @return completes with the query's result, or with a {@link ConsensusException}
      */
     public <A extends @Nullable Object, V> CompletionStage<V> query(
             NamedQuery<A, V> query, A argument) {
-        return ask(
-                QueryRequest.newBuilder(),
-                query,
-                argument,
-                reply -> decode(reply.getResult(), query.results()));
+        return ask(QueryRequest.newBuilder(), query, argument, reply -> answerOf(reply, query));
     }
 
     /**
@@ -197,8 +192,7 @@ public final class RemoteGroup<C, R> {
                 argument,
                 reply ->
                         new Positioned<>(
-                                decode(reply.getResult(), query.results()),
-                                Position.parse(reply.getPosition())));
+                                answerOf(reply, query), Position.parse(reply.getPosition())));
     }
 
     private <A extends @Nullable Object, T> CompletionStage<T> ask(
@@ -211,7 +205,10 @@ public final class RemoteGroup<C, R> {
                 query.arguments(),
                 argument,
                 decode,
-                (bytes, receiver) -> group.get().query(request.setArgument(bytes), receiver));
+                (bytes, call) -> {
+                    Runnable withdraw = group.get().query(request.setArgument(bytes), call);
+                    call.result().whenComplete((value, failure) -> withdraw.run());
+                });
     }
 
     /** Encodes a value on this thread, and starts a call with it on the loop. */
@@ -219,26 +216,28 @@ public final class RemoteGroup<C, R> {
             Codec<V> codec,
             V value,
             Function<A, T> decode,
-            BiConsumer<ByteString, Receiver<A>> start) {
-        ByteString bytes;
+            BiConsumer<ByteString, RemoteCall<A, T>> start) {
+        Bytes encoded;
         try {
-            bytes = GroupMessages.toMessage(codec.encode(value));
+            encoded = Objects.requireNonNull(codec.encode(value));
         } catch (Exception e) {
             return CompletableFuture.failedStage(
                     new ConsensusException(new ConsensusError.Invalid(e.toString()), e));
         }
-        ConsensusError refusal = calls.add(bytes.size());
+        ConsensusError refusal = calls.add(encoded.size());
         if (refusal != null) {
             return CompletableFuture.failedStage(refusal.asException());
         }
+        // Copied only now, since what is too large may not fit into the heap twice.
+        ByteString bytes = GroupMessages.toMessage(encoded);
         RemoteCall<A, T> call =
                 new RemoteCall<>(host, calls, bytes.size(), decode, new CompletableFuture<>());
         host.execute(() -> start.accept(bytes, call));
         return call.result();
     }
 
-    private static <V> V decode(Result result, Codec<V> codec) {
-        return GroupMessages.resultOf(result).decode(codec);
+    private static <V> V answerOf(QueryReply reply, NamedQuery<?, V> query) {
+        return GroupMessages.resultOf(reply.getResult()).decodeAnswer(query.results());
     }
 
     /**

@@ -109,22 +109,30 @@ public final class GroupClient {
         commands.submit(key, command, receiver);
     }
 
-    public void query(QueryRequest.Builder request, Receiver<QueryReply> receiver) {
+    /** Asks a query, and returns what withdraws it once its user has given up. */
+    public Runnable query(QueryRequest.Builder request, Receiver<QueryReply> receiver) {
         group.ifPresent(request::setGroup);
         boolean isLinearizable =
                 request.getFreshnessCase() == QueryRequest.FreshnessCase.FRESHNESS_NOT_SET;
         if (isLinearizable) {
             discovery.onUse();
         }
-        (isLinearizable ? atLeader : nearby)
-                .call(PortMethod.QUERY, request.build())
-                .whenComplete((reply, failure) -> {
-                    if (failure == null) {
-                        receiver.onReply(reply);
-                    } else {
-                        receiver.onFailure(PortCalls.unwrap(failure));
-                    }
-                });
+        CompletableFuture<QueryReply> asked =
+                (isLinearizable ? atLeader : nearby).call(PortMethod.QUERY, request.build());
+        asked.whenComplete((reply, failure) -> {
+            if (failure == null) {
+                receiver.onReply(reply);
+            } else {
+                receiver.onFailure(PortCalls.unwrap(failure));
+            }
+        });
+        return () -> {
+            // Any thread may call this, also after the reply.
+            if (!asked.isDone()) {
+                host.execute(() ->
+                        asked.completeExceptionally(new ConsensusError.Closed().asException()));
+            }
+        };
     }
 
     /**

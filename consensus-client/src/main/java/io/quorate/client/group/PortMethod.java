@@ -2,6 +2,8 @@ package io.quorate.client.group;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.group.v1.CancelReply;
+import io.quorate.group.v1.CancelRequest;
 import io.quorate.group.v1.CloseSessionReply;
 import io.quorate.group.v1.CloseSessionRequest;
 import io.quorate.group.v1.MembersReply;
@@ -30,6 +32,14 @@ public record PortMethod<Q extends Message, A extends Message>(
                     ByteString.copyFromUtf8("Members"),
                     MembersReply.getDefaultInstance(),
                     (request, cluster) -> request.toBuilder().setCluster(cluster).build());
+
+    /** Only within a stream. */
+    public static final PortMethod<CancelRequest, CancelReply> CANCEL =
+            new PortMethod<>(
+                    ByteString.copyFromUtf8("Cancel"),
+                    CancelReply.getDefaultInstance(),
+                    (request, cluster) -> request);
+
     static final PortMethod<QueryRequest, QueryReply> QUERY =
             new PortMethod<>(
                     ByteString.copyFromUtf8("Query"),

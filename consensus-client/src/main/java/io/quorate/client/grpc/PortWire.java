@@ -38,6 +38,13 @@ final class PortWire {
                     ProtoUtils.marshaller(FeedRequest.getDefaultInstance()),
                     ProtoUtils.marshaller(FeedReply.getDefaultInstance()));
 
+    static final MethodDescriptor<FeedRequest, FeedReply> PACED_FEED =
+            method(
+                    "PacedFeed",
+                    MethodDescriptor.MethodType.BIDI_STREAMING,
+                    FEED.getRequestMarshaller(),
+                    FEED.getResponseMarshaller());
+
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of(Headers.AUTHORIZATION, Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<byte[]> ERROR =
