@@ -206,6 +206,11 @@ final class PortCalls implements Client<PortNode> {
         }
 
         @Override
+        public boolean isWithdrawable() {
+            return true;
+        }
+
+        @Override
         public Retries retries() {
             return retries;
         }

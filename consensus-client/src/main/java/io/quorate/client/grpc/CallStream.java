@@ -13,7 +13,9 @@ import io.quorate.api.support.QueuedOnce;
 import io.quorate.client.group.NoAnswer;
 import io.quorate.client.group.PortMethod;
 import io.quorate.group.v1.Answer;
+import io.quorate.group.v1.CancelRequest;
 import io.quorate.group.v1.Failure;
+import io.quorate.group.v1.QueryRequest;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -76,7 +78,17 @@ final class CallStream extends ClientCall.Listener<byte[]> {
         StreamedCall<A> pending = new StreamedCall<>(++lastId, method, request);
         unsent.add(pending);
         flush.request();
+        if (request instanceof QueryRequest) {
+            pending.reply.whenComplete((reply, failure) -> withdraw(pending));
+        }
         return pending.reply;
+    }
+
+    /** Tells the replica of a query whose caller has given up. */
+    private void withdraw(StreamedCall<?> query) {
+        if (query.reply.isCancelled() && sent.containsKey(query.id) && isWritable) {
+            add(PortMethod.CANCEL, CancelRequest.newBuilder().setCall(query.id).build());
+        }
     }
 
     /** Ends the stream behind the calls that it has. */

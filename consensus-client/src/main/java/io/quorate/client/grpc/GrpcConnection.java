@@ -108,61 +108,22 @@ final class GrpcConnection implements Connection {
 
     @Override
     public FeedStream follow(FeedRequest request, FeedListener listener) {
-        FeedCall feed = new FeedCall(newCall(PortWire.FEED, CallOptions.DEFAULT), listener);
-        feed.isOpen = start(feed.call, feed, credentials.secret());
-        if (feed.isOpen) {
-            feed.call.sendMessage(request);
-            feed.call.halfClose();
-        }
+        FeedCall feed =
+                new FeedCall(
+                        endpoint,
+                        request,
+                        listener,
+                        (method, replies) -> {
+                            ClientCall<FeedRequest, FeedReply> call =
+                                    newCall(method, CallOptions.DEFAULT);
+                            return start(call, replies, credentials.secret()) ? call : null;
+                        });
+        feed.open();
         return feed;
     }
 
     @Override
     public void close() {
         channel.shutdownNow();
-    }
-
-    private final class FeedCall extends ClientCall.Listener<FeedReply> implements FeedStream {
-
-        final ClientCall<FeedRequest, FeedReply> call;
-        private final FeedListener listener;
-        boolean isOpen;
-        private boolean isCancelled;
-
-        FeedCall(ClientCall<FeedRequest, FeedReply> call, FeedListener listener) {
-            this.call = call;
-            this.listener = listener;
-        }
-
-        @Override
-        public void request() {
-            if (isOpen) {
-                call.request(1);
-            }
-        }
-
-        @Override
-        public void cancel() {
-            isCancelled = true;
-            if (isOpen) {
-                isOpen = false;
-                call.cancel("cancelled by the client", null);
-            }
-        }
-
-        @Override
-        public void onMessage(FeedReply reply) {
-            if (!isCancelled) {
-                listener.onReply(reply);
-            }
-        }
-
-        @Override
-        public void onClose(Status status, Metadata trailers) {
-            isOpen = false;
-            if (!isCancelled) {
-                listener.onFailure(PortWire.failureOf(endpoint, status, trailers));
-            }
-        }
     }
 }
