@@ -1,5 +1,6 @@
 package io.quorate.simulation.remote;
 
+import io.quorate.runtime.host.AnswerRoom;
 import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Codec;
@@ -57,7 +58,7 @@ final class Links {
                         context,
                         engine,
                         sessions,
-                        new InPlaceReads(sessions),
+                        new InPlaceReads(sessions), new AnswerRoom(),
                         Decoding.IN_PLACE,
                         host.random("port")::nextLong,
                         new ClusterCheck(
