@@ -20,6 +20,9 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
     private final DeclaredQueries queries = new DeclaredQueries();
     private volatile @Nullable GroupContext context;
 
+    /** Apply thread only. */
+    private boolean areResultsLimited;
+
     AbstractTypedStateMachine(Codec<C> commands, Codec<R> results) {
         this.commands = commands;
         this.results = results;
@@ -219,10 +222,23 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
         return EncodedResult.thrown(cause).stored();
     }
 
+    /**
+     * Sets whether the next commands lose results that are too large to be kept. Sessions store
+     * their results, so this depends on the command in the log. Internal.
+     *
+     * @hidden
+     */
+    public final void setResultsLimited(boolean areLimited) {
+        areResultsLimited = areLimited;
+    }
+
     /** The result of a command that has returned. */
     final Bytes encodeResult(Decision decision, @Nullable R result) {
         try {
-            return EncodedResult.ofCommand(result, results).stored();
+            return (areResultsLimited
+                            ? EncodedResult.ofCommand(result, results)
+                            : EncodedResult.of(result, results))
+                    .stored();
         } catch (Error e) {
             throw blame(decision, e);
         }

@@ -41,7 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RemotePressureTest {
 
     private static final Codec<byte[]> RAW = Codec.of(bytes -> bytes, bytes -> bytes);
-    private static final NamedQuery<Long, Long> SLOW = NamedQuery.of("slow", Codec.LONG, Codec.LONG);
+    private static final NamedQuery<Long, Long> SLOW =
+            NamedQuery.of("slow", Codec.LONG, Codec.LONG);
 
     /** A replica may be silent for a quarter of this. */
     private static final Duration TIMEOUT = Duration.ofSeconds(12);
@@ -94,7 +95,11 @@ class RemotePressureTest {
         link = parts.add(TcpProxy.to(port));
         replica =
                 parts.add(
-                        Replica.builder(NodeId.of(1), Member.voters("127.0.0.1:" + ports.get(0)), folder, padder)
+                        Replica.builder(
+                                        NodeId.of(1),
+                                        Member.voters("127.0.0.1:" + ports.get(0)),
+                                        folder,
+                                        padder)
                                 .engine("raft")
                                 .transport("thrift")
                                 .limits(SubmitLimits.DEFAULT.withTimeout(NodeCluster.PATIENCE))
@@ -110,7 +115,8 @@ class RemotePressureTest {
 
     private RemoteGroup<byte[], byte[]> connect(Duration timeout) {
         RemoteGroup<byte[], byte[]> group =
-                parts.add(RemoteClient.builder(link.address()).timeout(timeout).connect()).typed(RAW, RAW);
+                parts.add(RemoteClient.builder(link.address()).timeout(timeout).connect())
+                        .typed(RAW, RAW);
         join(group.submit(command(Integer.BYTES, Long.BYTES)));
         return group;
     }
@@ -123,7 +129,9 @@ class RemotePressureTest {
     private static List<Long> burst(Function<byte[], CompletionStage<byte[]>> submit) {
         List<CompletionStage<Long>> counts =
                 IntStream.range(0, 60)
-                        .mapToObj(i -> submit.apply(command(Integer.BYTES, 1_000_000)).thenApply(result -> ByteBuffer.wrap(result).getLong()))
+                        .mapToObj(i ->
+                                submit.apply(command(Integer.BYTES, 1_000_000))
+                                        .thenApply(result -> ByteBuffer.wrap(result).getLong()))
                         .toList();
         return counts.stream().map(NodeCluster::join).toList();
     }
@@ -133,7 +141,8 @@ class RemotePressureTest {
         RemoteGroup<byte[], byte[]> group = connect(NodeCluster.PATIENCE);
 
         assertThat(burst(group::submit)).isEqualTo(LongStream.rangeClosed(2, 61).boxed().toList());
-        assertThat(burst(replica.typed(padder)::submit)).isEqualTo(LongStream.rangeClosed(62, 121).boxed().toList());
+        assertThat(burst(replica.typed(padder)::submit))
+                .isEqualTo(LongStream.rangeClosed(62, 121).boxed().toList());
     }
 
     @Test

@@ -221,10 +221,12 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
         return failed(
                 reply.id,
                 method.equals(GroupCalls.SUBMIT)
-                        ? CallerFailure.unknown(
-                                CallerFailure.Code.UNAVAILABLE,
+                        ? new CallerFailure(
+                                CallerFailure.Code.OVERLOADED,
                                 "the command has run, but its result does not fit; "
-                                        + full.getMessage())
+                                        + full.getMessage(),
+                                full.error(),
+                                true)
                         : full);
     }
 

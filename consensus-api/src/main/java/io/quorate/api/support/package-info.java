@@ -9,8 +9,8 @@
  *   <li>{@link Reloadable} reads files that change while a node runs, such as certificates and
  *       tokens.
  *   <li>A {@link Spool} holds a saved state outside the heap, in a {@link SpoolFolder}.
- *   <li>{@link ApplyCost}, {@link RateWindow} and {@link ResultWindow} bound what is in flight, and {@link
- *       OverloadDetector} what waits.
+ *   <li>{@link ApplyCost}, {@link RateWindow} and {@link ResultWindow} bound what is in flight, and
+ *       {@link OverloadDetector} what waits.
  *   <li>A {@link Recipient} takes the outcome of a call, and a {@link SerialSubscription} hands a
  *       feed to its subscriber.
  *   <li>A {@link RateLimit} paces uploads, and the transfers of a {@link TransferBudget}, which

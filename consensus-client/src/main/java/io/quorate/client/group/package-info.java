@@ -11,7 +11,8 @@
  *   <li>{@code Discovery} finds the members and the leader, and {@link FeedReader} follows the
  *       feed.
  *   <li>{@code PortCalls} retries a {@link PortMethod} at each {@code PortNode}, over its {@link
- *       Connection}, which may fail with {@link NoAnswer}. {@code Silence} tells a lost replica from a busy one.
+ *       Connection}, which may fail with {@link NoAnswer}. {@code Silence} tells a lost replica
+ *       from a busy one.
  * </ul>
  */
 @NullMarked

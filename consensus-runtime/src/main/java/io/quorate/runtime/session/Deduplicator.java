@@ -1,5 +1,6 @@
 package io.quorate.runtime.session;
 
+import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
@@ -48,6 +49,7 @@ final class Deduplicator {
         default void onFirstRows(long position) {}
     }
 
+    private final StateMachine machine;
     private final SessionRows rows;
     private final Listener listener;
     private final LongConsumer onBlank;
@@ -75,6 +77,7 @@ final class Deduplicator {
      *     does not see
      */
     Deduplicator(StateMachine machine, SessionRows rows, Listener listener, LongConsumer onBlank) {
+        this.machine = machine;
         this.onBlank = onBlank;
         this.rows = rows;
         this.listener = listener;
@@ -160,7 +163,7 @@ final class Deduplicator {
             if (CallRules.of(call) != CallRules.PLAIN) {
                 onRules.accept(CallRules.of(call), first.position());
             }
-            List<Bytes> outcomes = call(call, decisions, state);
+            List<Bytes> outcomes = callWithLimit(call, decisions, state);
             for (int i = 0; i < outcomes.size(); i++) {
                 long position = decisions.get(i).position();
                 if (CallerIds.isSession(call.session())) {
@@ -261,6 +264,20 @@ final class Deduplicator {
                     sessions.nowMillis());
             timeMillis = sessions.nowMillis();
             rows.putTime(sessions.nowMillis(), context.needsContext());
+        }
+    }
+
+    /** As {@link #call}. Only a bounded call limits each result, since release 0.6.0 keeps any. */
+    private List<Bytes> callWithLimit(
+            SessionCommand.Call call, List<Decision> decisions, State state) {
+        if (!(machine instanceof AbstractTypedStateMachine<?, ?> typed)) {
+            return call(call, decisions, state);
+        }
+        typed.setResultsLimited(call.isBounded());
+        try {
+            return call(call, decisions, state);
+        } finally {
+            typed.setResultsLimited(false);
         }
     }
 

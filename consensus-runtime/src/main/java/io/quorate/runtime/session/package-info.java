@@ -10,7 +10,8 @@
  *       when to retry, and {@code OwnCommands} reports the commands that this replica applies.
  *   <li>Applying: {@code Deduplicator} lets each {@code SessionCommand} take effect once, and
  *       {@code IdempotencyKeys} remembers the callers' own keys. {@code MemorySessions} and {@code
- *       DurableSessions} store both with the state, as {@code SessionRows}. {@code KeptResults} bounds the results that sessions keep, once the {@code CallRules} allow it.
+ *       DurableSessions} store both with the state, as {@code SessionRows}. {@code KeptResults}
+ *       bounds the results that sessions keep, once the {@code CallRules} allow it.
  *   <li>Failures: {@link Undo} takes back a {@link Step} that has failed. Once the package {@code
  *       verdict} has made it a {@link RejectedCommand}, {@code SkippedSteps} keeps it from the
  *       state machine.
@@ -23,10 +24,11 @@
  *       StoreUpgrades} proposes the migrations of a store once all members have them.
  *   <li>Positions and the feed have packages of their own, {@code position} and {@code feed}.
  *   <li>Remote callers: {@link CallerRelay} turns each {@link CallerCommand} into one of the {@code
- *       CallerAttempts}, once {@code CallerSupport} allows it. {@code CallerOrder} refuses those behind a missing one, and {@code ResultGate} lets them wait for room. {@code CallerSessions} applies their
- *       sessions, which {@code CallerIds} and {@code SessionTickets} tie to a user. {@link
- *       ClientAddresses} tells where they can call, and {@code CallerShare} leaves room for the
- *       application.
+ *       CallerAttempts}, once {@code CallerSupport} allows it. {@code CallerOrder} refuses those
+ *       behind a missing one, and {@code ResultGate} lets them wait for room. {@code
+ *       CallerSessions} applies their sessions, which {@code CallerIds} and {@code SessionTickets}
+ *       tie to a user. {@link ClientAddresses} tells where they can call, and {@code CallerShare}
+ *       leaves room for the application.
  *   <li>Reading stored data without the state machine: {@link SubmittedCommands}, {@link
  *       SnapshotTime}.
  * </ul>

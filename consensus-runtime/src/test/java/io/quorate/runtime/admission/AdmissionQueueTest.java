@@ -20,12 +20,20 @@ class AdmissionQueueTest {
                     null,
                     EngineLimits.DEFAULT,
                     new PendingLimit(EngineLimits.DEFAULT, memory),
-                    AdmissionQueue.Gate.OPEN,
+                    this::tryPass,
                     () -> now,
                     (result, failure) -> result);
     private final Deque<CompletableFuture<Boolean>> inFlight = new ArrayDeque<>();
     private final List<CompletableFuture<Boolean>> results = new ArrayList<>();
     private final List<Integer> begun = new ArrayList<>();
+
+    private boolean isGateOpen = true;
+    private Runnable wake;
+
+    private boolean tryPass(long nowNanos, Runnable later) {
+        wake = later;
+        return isGateOpen;
+    }
 
     private void pass(int count, int bytes) {
         for (int i = 0; i < count; i++) {
@@ -65,6 +73,19 @@ class AdmissionQueueTest {
                 .filteredOn(CompletableFuture::isCompletedExceptionally)
                 .hasSize(10_000 - begun.size());
         assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void attemptsWaitInTheirOrderUntilTheGateWakesThem() {
+        isGateOpen = false;
+        pass(2, 1);
+        isGateOpen = true;
+        pass(1, 1);
+        assertThat(begun).isEmpty();
+
+        wake.run();
+
+        assertThat(begun).containsExactly(0, 1, 2);
     }
 
     @Test

@@ -29,9 +29,10 @@ class CallerOrderTest {
 
     private static void assertRefusedForGood(ThrowingCallable call) {
         assertThatThrownBy(call)
-                .matches(thrown -> thrown instanceof CallerFailure failure
-                        && failure.code() == CallerFailure.Code.OUT_OF_ORDER
-                        && !failure.isOutcomeUnknown());
+                .matches(thrown ->
+                        thrown instanceof CallerFailure failure
+                                && failure.code() == CallerFailure.Code.OUT_OF_ORDER
+                                && !failure.isOutcomeUnknown());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Codec;
 import io.quorate.api.Decision;
+import io.quorate.api.EncodedResult;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TypedStateMachine;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeptResultsTest {
 
     private static final int MIB = 1 << 20;
-    private static final Bytes ZEROS = Bytes.wrap(new byte[10 * MIB]);
+    private static final Bytes ZEROS = Bytes.wrap(new byte[33 * MIB]);
     private static final long START = 1_000;
 
     /** A command is the size of its result. */
@@ -159,6 +160,27 @@ class KeptResultsTest {
                                                     .encode())))
                     .isEqualTo(Kind.APPLIED);
         }
+    }
+
+    @Test
+    void onlyABoundedCallLosesAResultThatIsTooLarge() {
+        use(true);
+        long session = openForReplica();
+        Decision bounded = call(START, session, 1, 0, ZEROS.size());
+        Decision ofRelease060 =
+                next(
+                        new SessionCommand.Call(
+                                        START,
+                                        session,
+                                        2,
+                                        1,
+                                        null,
+                                        Codec.LONG.encode((long) ZEROS.size()))
+                                .encode());
+
+        assertThat(machine.apply(List.of(bounded, ofRelease060)))
+                .extracting(result -> EncodedResult.parse(result).kind())
+                .containsExactly(EncodedResult.Kind.LOST, EncodedResult.Kind.VALUE);
     }
 
     @Test

@@ -18,6 +18,14 @@ class ClientPortFuzzTest extends CombinedTarget {
 
     @Override
     protected List<String> dictionary() {
-        return List.of("Members", "Submit", "Query", "OpenSession", "CloseSession", "Probe", "Acknowledge", "inverse");
+        return List.of(
+                "Members",
+                "Submit",
+                "Query",
+                "OpenSession",
+                "CloseSession",
+                "Probe",
+                "Acknowledge",
+                "inverse");
     }
 }

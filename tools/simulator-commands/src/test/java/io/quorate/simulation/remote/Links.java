@@ -1,6 +1,5 @@
 package io.quorate.simulation.remote;
 
-import io.quorate.runtime.host.AnswerRoom;
 import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Codec;
@@ -11,6 +10,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.session.ClusterCheck;
 import io.quorate.runtime.caller.CallerService;
 import io.quorate.runtime.caller.Decoding;
+import io.quorate.runtime.host.AnswerRoom;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.testkit.sim.SimHost;
 import java.util.ArrayDeque;
@@ -58,7 +58,8 @@ final class Links {
                         context,
                         engine,
                         sessions,
-                        new InPlaceReads(sessions), new AnswerRoom(),
+                        new InPlaceReads(sessions),
+                        new AnswerRoom(),
                         Decoding.IN_PLACE,
                         host.random("port")::nextLong,
                         new ClusterCheck(
