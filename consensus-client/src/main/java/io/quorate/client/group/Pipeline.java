@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * attempts in flight, retries the oldest command alone until a replica settles it, and sends the
  * others again behind it.
  *
- * <p>An overload is no reason to look for another replica. The pipeline then stays, sends again
- * what must be sent again, and begins with as many commands as that replica has just served.
+ * <p>An overload is no reason to look for another replica. The pipeline then stays, and goes on at a slower {@link Pace}.
  */
 final class Pipeline {
 
@@ -63,15 +62,7 @@ final class Pipeline {
     /** The commands to send again, in their order, before any new one. */
     private final ArrayDeque<Command> due = new ArrayDeque<>();
 
-    private final ResultWindow results = new ResultWindow();
-
-    /**
-     * How many attempts may be in flight. It shrinks in an overload, and grows with each success.
-     */
-    private int window = Session.WINDOW_SIZE;
-
-    /** The commands that have succeeded since the first attempt of this interruption failed. */
-    private int succeededSince;
+    private final Pace pace = new Pace();
 
     /** Whether a failure of this interruption suggests another replica. */
     private boolean needsSearch;
@@ -84,8 +75,7 @@ final class Pipeline {
 
     private boolean hasNewRefusal;
 
-    /** The interruptions in a row in which an overloaded replica has served nothing. */
-    private int fruitlessRounds;
+    
 
     private int succeeded;
 
@@ -161,8 +151,7 @@ final class Pipeline {
 
     private boolean maySend() {
         return state == State.FLOWING
-                && inFlight.size() < window
-                && results.hasRoom(inFlight.size())
+                && pace.hasRoom(inFlight.size())
                 && (inFlight.isEmpty()
                         || (endpoint.equals(calls.routes().target())
                                 && host.nanoTime() - inFlight.getFirst().sentNanos
@@ -199,7 +188,7 @@ final class Pipeline {
     private void interrupt(Failure failure, PortNode node) {
         if (state == State.FLOWING) {
             state = State.INTERRUPTED;
-            succeededSince = 0;
+            pace.onInterrupted();
             overload = null;
             calls.routes().avoidAfter(node.endpoint, failure);
         }
@@ -229,10 +218,9 @@ final class Pipeline {
         }
         if (failure == null) {
             succeeded++;
-            succeededSince++;
-            window = Math.min(Session.WINDOW_SIZE, window + 1);
+            
             overload = state == State.FLOWING ? null : overload;
-            results.onResult(reply.getResult().getSerializedSize());
+            pace.onSucceeded(reply.getResult().getSerializedSize());
             lastProblem = "";
             session.succeed(command, reply);
             return null;
@@ -301,8 +289,7 @@ final class Pipeline {
     }
 
     private void slowDown() {
-        window = Math.max(1, succeededSince);
-        fruitlessRounds = succeededSince > 0 ? 0 : fruitlessRounds + 1;
+        int fruitlessRounds = pace.onOverloaded();
         if (fruitlessRounds == 0) {
             flowAgain();
             return;

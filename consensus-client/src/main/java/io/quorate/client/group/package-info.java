@@ -6,7 +6,7 @@
  *
  * <ul>
  *   <li>Commands: each {@code Command} waits in the {@code CommandQueue}, gets its number from the
- *       {@code Session}, and is sent and retried by the {@code Pipeline}. Its outcome goes to a
+ *       {@code Session}, and is sent and retried by the {@code Pipeline}, at its {@code Pace}. Its outcome goes to a
  *       {@link Receiver}.
  *   <li>{@code Discovery} finds the members and the leader, and {@link FeedReader} follows the
  *       feed.
