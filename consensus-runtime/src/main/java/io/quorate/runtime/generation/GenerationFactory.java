@@ -10,9 +10,8 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.Settings;
 import io.quorate.runtime.support.Fields;
+import io.quorate.runtime.support.Newcomer;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -88,9 +87,9 @@ record GenerationFactory(
         if (members.contains(context.self())) {
             return members;
         }
-        List<Member> all = new ArrayList<>(members.members());
-        all.add(new Member(context.self(), context.transport().address(), "", Member.Role.LEARNER));
-        return new Membership(members.version(), all);
+        Member self =
+                new Member(context.self(), context.transport().address(), "", Member.Role.LEARNER);
+        return new Membership(members.version(), Newcomer.among(members.members(), self));
     }
 
     /**

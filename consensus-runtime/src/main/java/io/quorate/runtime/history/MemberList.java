@@ -6,6 +6,7 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.history.History.Origin;
+import io.quorate.runtime.support.Newcomer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,13 +67,8 @@ final class MemberList {
                         new Member(now.id(), now.address(), now.clientAddress(), founder.role()));
             }
         }
-        if (founders.stream().noneMatch(founder -> founder.id().equals(self))) {
-            Member own = own();
-            // No node connects to itself, but a membership must not have an address twice.
-            String address = own.address() + (isFree(own.address(), self, members) ? "" : "#");
-            members.add(new Member(self, address, own.clientAddress(), Member.Role.LEARNER));
-        }
-        return Membership.initial(members);
+        boolean isFounder = founders.stream().anyMatch(founder -> founder.id().equals(self));
+        return Membership.initial(isFounder ? members : Newcomer.among(members, own()));
     }
 
     private static boolean isFree(String address, NodeId node, List<Member> members) {

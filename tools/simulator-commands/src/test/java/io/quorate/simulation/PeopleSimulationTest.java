@@ -57,6 +57,7 @@ class PeopleSimulationTest {
                 "nodes added as LEARNER",
                 "nodes removed",
                 "nodes replaced",
+                "reused addresses",
                 "refusals for Amnesia",
                 "refusals for Invalid",
                 "refusals for Mismatch");

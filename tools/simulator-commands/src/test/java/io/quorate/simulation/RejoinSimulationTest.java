@@ -85,7 +85,15 @@ class RejoinSimulationTest {
                                         "running.engine() .snapshot() .thenApply(taken -> current(leader, running, position)))")
                                 .is(
                                         "java.util.concurrent.CompletableFuture.completedStage(current(leader, running, 0)))"),
-                        "older than an acknowledged write"));
+                        "older than an acknowledged write"),
+                Arguments.of(
+                        in(
+                                        "generation/GenerationFactory",
+                                        "a new member shares a former member's address")
+                                .was("Newcomer.among(members.members(), self)")
+                                .is(
+                                        "java.util.stream.Stream.concat(members.members().stream(), java.util.stream.Stream.of(self)).toList()"),
+                        "share an address"));
     }
 
     @ParameterizedTest

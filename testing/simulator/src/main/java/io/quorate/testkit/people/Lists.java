@@ -17,21 +17,24 @@ final class Lists {
     /** The voters 1 to {@code count}. */
     static List<Member> voters(int count) {
         return IntStream.rangeClosed(1, count)
-                .mapToObj(id -> member(NodeId.of(id), Member.Role.VOTER))
+                .mapToObj(id -> member(NodeId.of(id), id, Member.Role.VOTER))
                 .toList();
     }
 
     static List<Member> with(List<Member> members, NodeId node, Member.Role role) {
-        return Stream.concat(without(members, node).stream(), Stream.of(member(node, role)))
-                .toList();
+        return with(members, member(node, node.value(), role));
+    }
+
+    static List<Member> with(List<Member> members, Member member) {
+        return Stream.concat(without(members, member.id()).stream(), Stream.of(member)).toList();
     }
 
     static List<Member> without(List<Member> members, NodeId node) {
         return members.stream().filter(member -> !member.id().equals(node)).toList();
     }
 
-    private static Member member(NodeId node, Member.Role role) {
-        return new Member(node, HOST + node, "", role);
+    static Member member(NodeId node, int host, Member.Role role) {
+        return new Member(node, HOST + host, "", role);
     }
 
     /** The number of the host in a member's address. */

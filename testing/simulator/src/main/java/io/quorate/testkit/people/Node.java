@@ -92,8 +92,13 @@ final class Node extends Computer {
 
     Node resolve(Member peer) {
         int host = Lists.hostOf(peer);
-        Node own = site.node(NodeId.of(host));
+        Node own = site.nodeAt(host);
         return crossed.contains(host) ? own.twin() : own;
+    }
+
+    /** This node as a member, at its present address. */
+    Member as(Member.Role role) {
+        return Lists.member(id, site.hostOf(this), role);
     }
 
     /** Lets the address of a host lead to the other site, or back again. */

@@ -184,6 +184,11 @@ final class NodeProcess extends ComputerProcess implements ReplicaStart.Host<Nod
     }
 
     @Override
+    protected String address() {
+        return node.as(Member.Role.LEARNER).address();
+    }
+
+    @Override
     protected Computer machineOf(Member peer) {
         return node.resolve(peer);
     }
@@ -206,6 +211,10 @@ final class NodeProcess extends ComputerProcess implements ReplicaStart.Host<Nod
 
     @Override
     protected boolean receive(Channel channel, Envelope envelope, UUID presented) {
+        // A handshake refuses a caller that expects the former owner of this address.
+        if (!envelope.to().equals(id())) {
+            return false;
+        }
         // A process that rejoins has no folder open, so nothing about it must be withheld.
         Optional<NodeReplica> sender = world.senderOf(presented);
         if (envelope.group() == ReservedGroups.REJOIN) {

@@ -127,7 +127,7 @@ final class Procedure {
     // ---- the steps ----
 
     private CompletionStage<Runnable> startBeside(NodeReplica leader, Member.Role listedAs) {
-        List<Member> list = Lists.with(membersAt(leader).members(), node.id(), listedAs);
+        List<Member> list = Lists.with(membersAt(leader).members(), node.as(listedAs));
         return CompletableFuture.completedFuture(() -> {
             node.configure(node.site().config(node.id(), list));
             node.start();
@@ -135,7 +135,7 @@ final class Procedure {
     }
 
     private Step becomes(Member.Role role) {
-        return leader -> change(leader, members -> Lists.with(members, node.id(), role));
+        return leader -> change(leader, members -> Lists.with(members, node.as(role)));
     }
 
     private static Membership membersAt(NodeReplica leader) {

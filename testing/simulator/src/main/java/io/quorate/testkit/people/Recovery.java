@@ -5,6 +5,7 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.testkit.sim.Fleet;
+import io.quorate.testkit.sim.SimRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +13,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The rules of liveness for one site, once the faults have stopped and all addresses are right. A
- * history with an intact majority must serve, and take new and replaced nodes. A site without one
- * must be able to begin again.
+ * history with an intact majority must serve, and take new and replaced nodes, also at the address
+ * of a former member. A site without one must be able to begin again.
  */
 record Recovery(PeopleWorld world, Site site) {
 
@@ -40,6 +41,7 @@ record Recovery(PeopleWorld world, Site site) {
         world.count("histories that served again");
         replaceLostNode(lineage);
         if (canEstablishNewNode(lineage)) {
+            mayReuseAnAddress(lineage);
             addNode(lineage);
         }
         awaitService(lineage);
@@ -117,6 +119,20 @@ record Recovery(PeopleWorld world, Site site) {
         List<Member> members = site.members();
         return 2 * members.stream().map(Member::id).filter(intact::contains).count()
                 >= members.size();
+    }
+
+    /** In half of the healthy groups, removes a member so that the new node takes its address. */
+    private void mayReuseAnAddress(Lineage lineage) {
+        SimRandom random = world.fleet().random("addresses").split(site.toString());
+        List<Node> members = site.members().stream().map(member -> site.node(member.id())).toList();
+        long voters = site.members().stream().filter(Member::isVoter).count();
+        if (voters > 1 && site.nodesOf(lineage).containsAll(members) && random.chance(0.5)) {
+            Node former = Lists.any(members, random);
+            await(former + " is removed", Procedure.remove(world, former, lineage)::isDone);
+            awaitService(lineage);
+            site.reuseAddressOf(former);
+            world.count("reused addresses");
+        }
     }
 
     private void addNode(Lineage lineage) {

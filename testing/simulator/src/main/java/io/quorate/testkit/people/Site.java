@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The machines of one cluster: those of its founders, and spare ones. */
 final class Site {
@@ -18,6 +19,9 @@ final class Site {
     private final List<Member> founders;
     private final FoundingCheck.Rule rule;
     private final List<Node> nodes = new ArrayList<>();
+
+    /** The former member whose address the {@link #reserve} has taken over. */
+    private @Nullable Node succeeded;
 
     Site(PeopleWorld world, String name, List<Member> founders, FoundingCheck.Rule rule) {
         this.world = world;
@@ -60,6 +64,21 @@ final class Site {
 
     Node node(NodeId id) {
         return nodes.get(id.value() - 1);
+    }
+
+    /** Stops a former member for good, and gives its address to the {@link #reserve}. */
+    void reuseAddressOf(Node former) {
+        former.stop();
+        succeeded = former;
+    }
+
+    /** The number of the host in a node's address. */
+    int hostOf(Node node) {
+        return (node == reserve() && succeeded != null ? succeeded : node).id().value();
+    }
+
+    Node nodeAt(int host) {
+        return host == hostOf(reserve()) ? reserve() : node(NodeId.of(host));
     }
 
     /** The right config for a node of a group with these members. */

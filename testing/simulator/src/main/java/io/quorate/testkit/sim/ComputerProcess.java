@@ -53,6 +53,11 @@ public abstract class ComputerProcess {
     /** What this process would present in a transport's handshake. */
     protected abstract UUID bootToken();
 
+    /** The address at which this process listens. */
+    protected String address() {
+        return "sim:" + id();
+    }
+
     /** The machine that this process reaches at a peer's address. */
     protected abstract Computer machineOf(Member peer);
 

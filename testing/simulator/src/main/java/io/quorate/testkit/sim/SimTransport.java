@@ -78,7 +78,7 @@ final class SimTransport implements Transport {
 
     @Override
     public String address() {
-        return "sim:" + process.id();
+        return process.address();
     }
 
     @Override
