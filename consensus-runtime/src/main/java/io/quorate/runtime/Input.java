@@ -101,6 +101,17 @@ public sealed interface Input<M> {
     }
 
     /**
+     * The round trip to one member, which may be a learner, has changed; it is 0 until the first
+     * such input. A core sizes what it sends ahead by it, and must be safe with any value.
+     */
+    record PeerRoundTrip<M>(NodeId peer, int ticks) implements Input<M> {
+        @Override
+        public void dispatch(Handler<M> handler, Effects<M> effects) {
+            handler.onPeerRoundTrip(peer, ticks, effects);
+        }
+    }
+
+    /**
      * A peer is running in this node's epoch, although its messages are late, as behind a large
      * one. If this node leads, the peer is one of its members; otherwise the peer is the leader. It
      * may postpone an election or a step-down, but confirms no read, lease or state. Only a core
@@ -236,6 +247,9 @@ public sealed interface Input<M> {
 
         /** Ignoring this input is safe. */
         default void onRoundTrip(int ticks, Effects<M> effects) {}
+
+        /** Ignoring this input is safe. */
+        default void onPeerRoundTrip(NodeId peer, int ticks, Effects<M> effects) {}
 
         /** Ignoring this input is safe. */
         default void onPeerAlive(NodeId peer, Effects<M> effects) {}

@@ -7,18 +7,28 @@ import io.quorate.paxos.core.PaxosMessage.Accept;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.CommitNotice;
 import io.quorate.runtime.core.FastestQuorum;
+import io.quorate.runtime.core.LinkQueue;
 import java.util.Collection;
 import java.util.List;
 
 /**
  * Sends the leader's {@link Accept} messages to the other members. Each has a sequence number, so a
  * reply proves that its sender still followed this leader after the message was sent.
+ *
+ * <p>Values for which the link to a peer has no room wait in that peer's {@link Backlog}.
+ * Heartbeats never wait.
  */
 final class Broadcast {
 
+    /** After this many election timeouts without a reply, a peer is probably down. */
+    private static final int SILENT_TIMEOUTS = 4;
+
+    /** Small values need more memory than their bytes, so a backlog is bounded in slots too. */
+    private static final int BACKLOG_WINDOWS = 4;
+
     private final long ballot;
     private final long base;
-    private final int batchBytes;
+    private final PaxosConfig config;
     private final Peers peers;
     private final Clock clock;
     private final CommitNotice notice;
@@ -38,7 +48,7 @@ final class Broadcast {
     Broadcast(long ballot, long base, PaxosConfig config, Peers peers, Clock clock) {
         this.ballot = ballot;
         this.base = base;
-        this.batchBytes = config.batchBytes();
+        this.config = config;
         this.peers = peers;
         this.clock = clock;
         // A pause is less than half a heartbeat interval.
@@ -93,7 +103,21 @@ final class Broadcast {
 
     /** Sends a heartbeat: no values, only the position up to which all slots are chosen. */
     void send(long committed, Effects<PaxosMessage> effects) {
-        sendBatch(List.of(), committed, effects);
+        Accept heartbeat = nextForAll(List.of(), committed);
+        for (NodeId peer : peers.ids()) {
+            sendTo(peer, heartbeat, effects);
+        }
+        fastest.onHeartbeat();
+    }
+
+    /** As {@link #send}, but not to a peer with a backlog, which hears of no later commit yet. */
+    void sendCommitNotice(long committed, Effects<PaxosMessage> effects) {
+        Accept heartbeat = nextForAll(List.of(), committed);
+        for (NodeId peer : peers.ids()) {
+            if (!peers.hasBacklog(peer)) {
+                effects.send(peer, heartbeat);
+            }
+        }
         fastest.onHeartbeat();
     }
 
@@ -103,7 +127,9 @@ final class Broadcast {
         if (fastest.isPartial()) {
             seq++;
             Accept accept = accept(List.of(), committed);
-            recipients.forEach(peer -> effects.send(peer, accept));
+            for (NodeId peer : recipients) {
+                sendTo(peer, accept, effects);
+            }
         } else {
             send(committed, effects);
         }
@@ -129,19 +155,86 @@ final class Broadcast {
         fastest.onFollowerRead();
     }
 
-    /** Sends values in batches, and records in {@code flights} which message carried each. */
-    void send(List<Item> items, long committed, Flights flights, Effects<PaxosMessage> effects) {
+    /**
+     * Sends new values in batches, and records in {@code flights} which message carried each. A
+     * batch for which a peer's link has no room joins that peer's backlog.
+     */
+    void send(List<Item> items, Flights flights, Effects<PaxosMessage> effects) {
         int first = 0;
         while (first < items.size()) {
             int end = batchEnd(items, first);
             List<Item> batch = items.subList(first, end);
-            sendBatch(batch, committed, effects);
+            Accept accept = nextForAll(batch, flights.committed());
+            long bytes = Item.bytes(batch);
+            for (NodeId peer : peers.ids()) {
+                Backlog backlog = peers.backlog(peer);
+                if (backlog.admits(batch.size(), bytes)) {
+                    effects.send(peer, accept);
+                    backlog.link().onSent(seq, bytes, clock.now(), clock.roundTripTicks(peer));
+                } else {
+                    backlog.hold(batch);
+                }
+            }
             flights.sent(batch, seq);
             first = end;
         }
     }
 
-    private void sendBatch(List<Item> items, long committed, Effects<PaxosMessage> effects) {
+    /** Sends each peer as much of its backlog as its link has room for. */
+    void sendBacklogs(Flights flights, Effects<PaxosMessage> effects) {
+        for (NodeId peer : peers.ids()) {
+            Backlog backlog = peers.backlog(peer);
+            if (!backlog.isEmpty()) {
+                backlog.dropUpTo(
+                        isLeftBehind(peer, backlog, flights)
+                                ? flights.committed()
+                                : Math.min(flights.committed(), peers.decidedOf(peer)));
+            }
+            LinkQueue link = backlog.link();
+            while (!backlog.isEmpty() && link.hasRoom()) {
+                List<Item> batch =
+                        backlog.take(Math.min(config.batchBytes(), link.messageBytesMax()));
+                seq++;
+                sendTo(peer, accept(batch, flights.committed()), effects);
+                link.onSent(seq, Item.bytes(batch), clock.now(), clock.roundTripTicks(peer));
+                flights.sentLate(peer, batch, seq);
+            }
+        }
+    }
+
+    /**
+     * Whether a peer must fetch the chosen values of its backlog by itself. They stay only while
+     * the peer replies, and while the cache of decided values would hold them too.
+     */
+    private boolean isLeftBehind(NodeId peer, Backlog backlog, Flights flights) {
+        long silenceTicks =
+                (long) SILENT_TIMEOUTS * config.electionTicks() + clock.roundTripTicks();
+        return !peers.isInContact(peer, clock.now(), silenceTicks)
+                || backlog.bytes() - flights.bytes() > config.cacheBytes()
+                || flights.committed() - backlog.sentUpTo()
+                        > (long) BACKLOG_WINDOWS * config.window();
+    }
+
+    /** Sends a voter values that it has evidently missed, if its link has room. */
+    void sendMissed(NodeId voter, Flights flights, Effects<PaxosMessage> effects) {
+        Backlog backlog = peers.backlog(voter);
+        LinkQueue link = backlog.link();
+        long bytesMax = link.hasRoom() ? Math.min(config.batchBytes(), link.messageBytesMax()) : 0;
+        List<Item> items = flights.missedBy(voter, backlog.sentUpTo(), seq, clock.now(), bytesMax);
+        int first = 0;
+        while (first < items.size()) {
+            int end = batchEnd(items, first);
+            sendTo(voter, accept(items.subList(first, end), flights.committed()), effects);
+            first = end;
+        }
+        if (!items.isEmpty()) {
+            // These messages repeat a number, so only the reply to the next one shows them gone.
+            link.onSent(nextSeq(), Item.bytes(items), clock.now(), clock.roundTripTicks(voter));
+        }
+    }
+
+    /** Numbers the next message to all peers, which announces this commit position. */
+    private Accept nextForAll(List<Item> items, long committed) {
         check(
                 committed >= announced,
                 "chosen values stay: up to %d, announced %d",
@@ -150,10 +243,7 @@ final class Broadcast {
         seq++;
         announced = committed;
         notice.onSent(clock.now());
-        Accept accept = accept(items, committed);
-        for (NodeId peer : peers.ids()) {
-            effects.send(peer, accept);
-        }
+        return accept(items, committed);
     }
 
     private Accept accept(List<Item> items, long committed) {
@@ -162,14 +252,11 @@ final class Broadcast {
         return new Accept(ballot, seq, base, committed, items);
     }
 
-    /** Resends values to one peer. */
-    void sendAgain(NodeId peer, List<Item> items, long committed, Effects<PaxosMessage> effects) {
-        int first = 0;
-        while (first < items.size()) {
-            int end = batchEnd(items, first);
-            effects.send(peer, accept(items.subList(first, end), committed));
-            first = end;
-        }
+    /** A peer hears of no commit within its backlog, since it would fetch those values too. */
+    private void sendTo(NodeId peer, Accept accept, Effects<PaxosMessage> effects) {
+        long sentUpTo = peers.backlog(peer).sentUpTo();
+        effects.send(
+                peer, accept.committed() <= sentUpTo ? accept : accept(accept.items(), sentUpTo));
     }
 
     private int batchEnd(List<Item> items, int first) {
@@ -177,7 +264,7 @@ final class Broadcast {
         int end = first;
         while (end < items.size()) {
             bytes += items.get(end).value().size();
-            if (bytes > batchBytes && end > first) {
+            if (bytes > config.batchBytes() && end > first) {
                 break;
             }
             end++;

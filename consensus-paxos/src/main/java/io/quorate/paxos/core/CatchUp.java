@@ -33,6 +33,7 @@ final class CatchUp {
     private final PaxosConfig config;
     private final Acceptor acceptor;
     private final Learner learner;
+    private final KnownLeader leader;
     private final NodeId self;
     private final Configurations configurations;
     private final SnapshotInterval interval;
@@ -69,10 +70,11 @@ final class CatchUp {
     private long snapshotPosition;
     private long snapshotRequestedAt;
 
-    CatchUp(NodeState node, SplittableRandom random, Duration tick) {
+    CatchUp(NodeState node, KnownLeader leader, SplittableRandom random, Duration tick) {
         this.config = node.config();
         this.acceptor = node.acceptor();
         this.learner = node.learner();
+        this.leader = leader;
         this.configurations = node.configurations();
         this.self = node.self();
         this.interval = new SnapshotInterval(config.snapshotSlots());
@@ -80,7 +82,7 @@ final class CatchUp {
         this.keptLog = new CatchUpLog(config.catchUpBytes(), config.electionTicks());
         this.clock = node.clock();
         this.request = new ValueRequest(node);
-        this.window = new LearnWindow(clock, config.batchBytes());
+        this.window = new LearnWindow(clock, config.batchBytes(), config.heartbeatTicks());
         int others = configurations.others(self).size();
         this.nextPeer = others == 0 ? 0 : random.nextInt(others);
     }
@@ -112,12 +114,15 @@ final class CatchUp {
         boolean awaitsReplies =
                 request.peer().isPresent()
                         && window.hasSeveral()
-                        && learner.firstMissing() <= learner.known();
+                        && learner.firstMissing() <= lastToRequest();
         if ((!awaitsReplies && !shouldRequest(learner.firstMissing())) || others.isEmpty()) {
             quietTicks = 0;
             isSearching = false;
             request.end();
             remindOrigin(effects);
+            if (learner.firstMissing() > lastToRequest()) {
+                window.onCaughtUp();
+            }
         } else if (request.peer().isPresent()) {
             await(request.peer().get(), effects);
         } else if (++quietTicks > REQUEST_DELAY_TICKS) {
@@ -181,19 +186,31 @@ final class CatchUp {
      */
     private boolean shouldRequest(long first) {
         boolean hasCapacity = !acceptor.isFull() || first == learner.decided() + 1;
-        return first <= learner.known()
+        return first <= lastToRequest()
                 && !origin.isInstalling()
                 && hasCapacity
                 && !acceptor.isDiskBehind();
+    }
+
+    /**
+     * The last slot that this node may have missed. A leader announces a commit behind the values
+     * that it covers, so later values may still be on their way, even if others know them chosen.
+     */
+    private long lastToRequest() {
+        boolean follows = leader.isActive() && leader.own().isEmpty();
+        return follows ? Math.min(learner.known(), learner.announced()) : learner.known();
+    }
+
+    private long gapEnd(long first) {
+        return Math.min(lastToRequest(), learner.gapEnd(first));
     }
 
     private void requestMissing(NodeId peer, Effects<PaxosMessage> effects) {
         long first = learner.firstMissing();
         quietTicks = 0;
         if (shouldRequest(first)) {
-            window.restart(first);
             request.onSent(peer, silenceTimeouts(peer));
-            effects.send(peer, new Learn(first, learner.gapEnd(first)));
+            effects.send(peer, window.restart(peer, first, gapEnd(first)));
         }
     }
 
@@ -214,7 +231,7 @@ final class CatchUp {
         if (learned.items().isEmpty()) {
             isSearching |= request.onEmptyReply(from);
         } else if (window.onReply(learned.items())) {
-            request.end();
+            request.onAnswer(!window.isEmpty());
             isAnswer = true;
         }
         boolean anyNew = acceptor.learn(learned.items(), learner.decided(), effects);
@@ -235,7 +252,7 @@ final class CatchUp {
     private void requestAhead(NodeId peer, long decided, Effects<PaxosMessage> effects) {
         long first = learner.firstMissing();
         if (shouldRequest(first)) {
-            window.fill(first, slot -> Math.min(decided, learner.gapEnd(slot)))
+            window.fill(peer, first, slot -> Math.min(decided, gapEnd(slot)))
                     .forEach(learn -> effects.send(peer, learn));
         }
         if (!window.isEmpty()) {

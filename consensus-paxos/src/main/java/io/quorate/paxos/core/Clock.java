@@ -1,8 +1,13 @@
 package io.quorate.paxos.core;
 
-/** The time of a core: ticks since its start, and the longest round trip to a voter. */
+import io.quorate.api.NodeId;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The time of a core: ticks since its start, and the round trips to its peers. */
 final class Clock {
 
+    private final Map<NodeId, Integer> peerRoundTripTicks = new TreeMap<>();
     private long now;
     private int roundTripTicks;
 
@@ -14,11 +19,20 @@ final class Clock {
         now++;
     }
 
+    /** The longest round trip to a voter. */
     int roundTripTicks() {
         return roundTripTicks;
     }
 
     void onRoundTrip(int ticks) {
         roundTripTicks = ticks;
+    }
+
+    int roundTripTicks(NodeId peer) {
+        return peerRoundTripTicks.getOrDefault(peer, 0);
+    }
+
+    void onRoundTrip(NodeId peer, int ticks) {
+        peerRoundTripTicks.put(peer, ticks);
     }
 }

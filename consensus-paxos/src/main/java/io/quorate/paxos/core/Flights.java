@@ -72,7 +72,10 @@ final class Flights {
         bytes += item.value().size();
     }
 
-    /** Records that the items were sent to all members in the message with this sequence number. */
+    /**
+     * Records that the items were sent in the message with this sequence number, to all members
+     * whose links had room for them.
+     */
     void sent(List<Item> items, long seq) {
         for (Item item : items) {
             Flight flight = open.get(item.slot());
@@ -84,6 +87,18 @@ final class Flights {
         }
     }
 
+    /** Records that items of a peer's backlog were sent to it in the message {@code seq}. */
+    void sentLate(NodeId peer, List<Item> items, long seq) {
+        if (quorums.bit(peer) == 0) {
+            return;
+        }
+        for (Item item : items) {
+            if (open.get(item.slot()) != null) {
+                missedAt(peer).sentLate(item.slot(), seq);
+            }
+        }
+    }
+
     MissedProposals missedAt(NodeId voter) {
         return missed.computeIfAbsent(voter, id -> new MissedProposals());
     }
@@ -91,15 +106,17 @@ final class Flights {
     /**
      * Returns the values that a voter has evidently missed, up to {@code bytesMax} of them. Records
      * them as resent after message {@code seq}; the caller must send them.
+     *
+     * @param sentUpTo the slots above this one were not sent to the voter yet
      */
-    List<Item> missedBy(NodeId voter, long seq, long now, long bytesMax) {
+    List<Item> missedBy(NodeId voter, long sentUpTo, long seq, long now, long bytesMax) {
         long bit = quorums.bit(voter);
         if (bit == 0) {
             return List.of();
         }
         MissedProposals found = missedAt(voter);
         for (long slot = Math.max(open.first(), found.checkedUpTo() + 1);
-                slot < open.end();
+                slot < open.end() && slot <= sentUpTo;
                 slot++) {
             Flight flight = open.at(slot);
             if (flight.seq == 0 || flight.seq > found.settled()) {

@@ -21,4 +21,13 @@ public record Item(long slot, long ballot, long era, Value value) {
                         + " to "
                         + items.get(items.size() - 1).slot();
     }
+
+    /** The size of the items' values. */
+    static long bytes(List<Item> items) {
+        long bytes = 0;
+        for (Item item : items) {
+            bytes += item.value().size();
+        }
+        return bytes;
+    }
 }

@@ -54,7 +54,7 @@ final class Leadership {
     Leadership(Candidate won, NodeState node, LeasePromise leasePromise) {
         this.ballot = won.ballot();
         this.config = node.config();
-        this.peers = new Peers(node.self());
+        this.peers = new Peers(node.self(), config.heartbeatTicks());
         this.lease = new LeaderLease(config.electionTicks());
         this.leasePromise = leasePromise;
         this.configuration = won.configuration();
@@ -252,10 +252,11 @@ final class Leadership {
             unsent = new ArrayList<>();
             List<Long> own = acceptor.acceptOwn(ballot, items, effects);
             flights.acceptedHere(own, acceptor.newestLsn());
-            broadcast.send(items, committed(), flights, effects);
+            broadcast.send(items, flights, effects);
         } else if (broadcast.isNoticeDue(committed())) {
-            broadcast.send(committed(), effects);
+            broadcast.sendCommitNotice(committed(), effects);
         }
+        broadcast.sendBacklogs(flights, effects);
     }
 
     /** Announces the proposals so far as soon as they are chosen, since a member waits for them. */
@@ -323,22 +324,17 @@ final class Leadership {
                 ballot);
         peers.onAccepted(from, message, leasePromise.isMetBy(message.promiseMillis()), now);
         flights.accepted(from, message.ranges(), acceptor);
-        if (!message.ranges().isEmpty()) {
+        if (!message.ranges().isEmpty() && peers.ids().contains(from)) {
             flights.missedAt(from).onAccepted(message);
-            resendMissed(from, now, effects);
+            broadcast.sendMissed(from, flights, effects);
         }
     }
 
     /** Sends a voter the values that its answer to a probe shows to be lost. */
-    void onPromise(NodeId from, Promise promise, long now, Effects<PaxosMessage> effects) {
-        if (flights.missedAt(from).onAnswer(promise.from())) {
-            resendMissed(from, now, effects);
+    void onPromise(NodeId from, Promise promise, Effects<PaxosMessage> effects) {
+        if (peers.ids().contains(from) && flights.missedAt(from).onAnswer(promise.from())) {
+            broadcast.sendMissed(from, flights, effects);
         }
-    }
-
-    private void resendMissed(NodeId voter, long now, Effects<PaxosMessage> effects) {
-        List<Item> missed = flights.missedBy(voter, broadcast.seq(), now, config.batchBytes());
-        broadcast.sendAgain(voter, missed, committed(), effects);
     }
 
     /** Counts this node's own acceptances that have become durable. */

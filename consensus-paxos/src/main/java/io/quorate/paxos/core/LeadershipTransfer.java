@@ -87,13 +87,14 @@ final class LeadershipTransfer {
 
     /**
      * Sends {@link LeadNow} to the target, unless it was sent already. Called once all proposals
-     * are chosen and this leader's lease has ended.
+     * are chosen and this leader's lease has ended. The message follows the target's backlog, so
+     * that the target does not begin to lead without those values.
      */
     void proposalsAreChosen(Leadership leading, Effects<PaxosMessage> effects) {
         long ballot = leading.ballot();
         long since = leading.leasedSince();
         check(since < 0, "leases are kept: one of tick %d in ballot %d is not over", since, ballot);
-        if (!sentLeadNow) {
+        if (!sentLeadNow && running != null && !leading.peers().hasBacklog(running.target())) {
             sentLeadNow = true;
             resendLeadNow(ballot, effects);
         }

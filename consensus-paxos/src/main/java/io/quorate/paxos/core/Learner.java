@@ -101,6 +101,11 @@ final class Learner {
         return known;
     }
 
+    /** The highest commit position that the newest leader has announced to this node. */
+    long announced() {
+        return commitUpTo;
+    }
+
     boolean isBehind() {
         return decided < known;
     }

@@ -114,8 +114,16 @@ final class MissedProposals {
     void check(long slot, long seq, boolean isMissing) {
         checkedUpTo = slot;
         if (isMissing) {
-            missing.put(slot, new Missing(seq, false));
+            missing.putIfAbsent(slot, new Missing(seq, false));
         }
+    }
+
+    /**
+     * Records that a slot was sent to this voter later than to the others, in message {@code seq}.
+     * It counts as missed once that message is {@link #settled} without a confirmation.
+     */
+    void sentLate(long slot, long seq) {
+        missing.put(slot, new Missing(seq, false));
     }
 
     /**

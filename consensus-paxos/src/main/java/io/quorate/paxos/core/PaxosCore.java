@@ -71,8 +71,8 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
         this.node =
                 new NodeState(
                         context.self(), config, new Clock(), acceptor, learner, configurations);
-        this.catchUp = new CatchUp(node, random, tick);
         this.leader = new KnownLeader(node);
+        this.catchUp = new CatchUp(node, leader, random, tick);
         this.leasePromise = new LeasePromise(tick, config.electionTicks(), config.leasePercent());
         Support support = new Support(acceptor, node.clock(), leasePromise);
         this.timer = new ElectionTimer(node, leader, support, random);
@@ -222,6 +222,11 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
     @Override
     public void onRoundTrip(int ticks, Effects<PaxosMessage> effects) {
         node.clock().onRoundTrip(ticks);
+    }
+
+    @Override
+    public void onPeerRoundTrip(NodeId peer, int ticks, Effects<PaxosMessage> effects) {
+        node.clock().onRoundTrip(peer, ticks);
     }
 
     @Override

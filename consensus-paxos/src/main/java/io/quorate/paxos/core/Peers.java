@@ -6,6 +6,7 @@ import io.quorate.paxos.core.PaxosMessage.Accepted;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -35,27 +36,59 @@ final class Peers {
         private long decided;
         private boolean neverLeads;
 
-        Progress(long now) {
+        private final Backlog backlog;
+
+        Progress(Backlog backlog, long now) {
+            this.backlog = backlog;
             this.lastContact = now;
         }
     }
 
     private final NodeId self;
+    private final int heartbeatTicks;
     private final Map<NodeId, Progress> peers = new TreeMap<>();
 
-    Peers(NodeId self) {
+    Peers(NodeId self, int heartbeatTicks) {
         this.self = self;
+        this.heartbeatTicks = heartbeatTicks;
     }
 
     Set<NodeId> ids() {
         return peers.keySet();
     }
 
+    /** The backlog of one of the {@link #ids}. */
+    Backlog backlog(NodeId peer) {
+        return Objects.requireNonNull(peers.get(peer)).backlog;
+    }
+
+    /** Whether proposals are held back from this node. */
+    boolean hasBacklog(NodeId peer) {
+        Progress progress = peers.get(peer);
+        return progress != null && !progress.backlog.isEmpty();
+    }
+
+    /** Whether proposals are held back from any peer. */
+    boolean hasBacklog() {
+        for (Progress peer : peers.values()) {
+            if (!peer.backlog.isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether one of the {@link #ids} has replied within the last {@code ticks}. */
+    boolean isInContact(NodeId peer, long now, long ticks) {
+        return now - Objects.requireNonNull(peers.get(peer)).lastContact <= ticks;
+    }
+
     /** Adds members. A new one counts as having been in contact just now. */
     void add(List<Member> members, long now) {
         for (Member member : members) {
             if (!member.id().equals(self)) {
-                peers.computeIfAbsent(member.id(), id -> new Progress(now));
+                peers.computeIfAbsent(
+                        member.id(), id -> new Progress(new Backlog(heartbeatTicks), now));
             }
         }
     }
@@ -76,6 +109,7 @@ final class Peers {
         if (progress == null) {
             return;
         }
+        progress.backlog.link().onReply(reply.seq(), now);
         if (reply.seq() > progress.seq) {
             progress.seq = reply.seq();
             progress.lastContact = now;

@@ -221,6 +221,7 @@ final class Proposer {
         return isChanging()
                 || transfer.isRunning()
                 || !leadership.isSettled()
+                || leadership.peers().hasBacklog()
                 || leadership.hasReads();
     }
 

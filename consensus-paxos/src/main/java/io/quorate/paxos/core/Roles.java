@@ -291,7 +291,7 @@ final class Roles {
 
     void onPromise(NodeId from, Promise promise, Effects<PaxosMessage> effects) {
         if (proposer != null && promise.ballot() == proposer.leadership().ballot()) {
-            proposer.leadership().onPromise(from, promise, node.clock().now(), effects);
+            proposer.leadership().onPromise(from, promise, effects);
         }
         preparing.onPromise(from, promise, effects);
         leadIfPrepared(effects);

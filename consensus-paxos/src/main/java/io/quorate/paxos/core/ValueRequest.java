@@ -96,6 +96,17 @@ final class ValueRequest {
         return Step.PROBE;
     }
 
+    /**
+     * Ends the request, since values have come.
+     *
+     * @param areOthersOpen whether the peer has further requests, behind which the replies to
+     *     earlier probes may still wait
+     */
+    void onAnswer(boolean areOthersOpen) {
+        probes += areOthersOpen ? earlierProbes : 0;
+        end();
+    }
+
     /** Ends the request, whose values have come or are no longer needed. */
     void end() {
         if (isOpen) {

@@ -12,7 +12,7 @@ class PeersTest {
     @Test
     void aPeerThatHasRestartedNoLongerCountsAsKnowingItsFormerSlots() {
         NodeId peer = NodeId.of(2);
-        Peers peers = new Peers(NodeId.of(1));
+        Peers peers = new Peers(NodeId.of(1), 1);
         peers.add(List.of(Member.voter(peer, "two")), 0);
         peers.onAccepted(peer, new PaxosMessage.Accepted(1, 1, List.of(), 112, 0, true), false, 1);
         assertThat(peers.isKnown(112, 1, 10)).isTrue();

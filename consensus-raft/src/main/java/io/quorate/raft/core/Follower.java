@@ -151,13 +151,15 @@ final class Follower implements Role {
     /**
      * Extends the election timeout after granting a pre-vote, so that the pre-candidate has time to
      * sync its own vote; {@link RaftNode#syncTicks} estimates that time from this node's last sync.
-     * Otherwise all nodes with slow disks would become candidates of the same term. Only the first
-     * pre-vote extends it, so a pre-candidate that never receives the reply cannot delay this node
-     * forever.
+     * Otherwise all nodes with slow disks would become candidates of the same term. For the same
+     * reason, the timeout lasts until the pre-candidate's request for a vote can have arrived. Only
+     * the first pre-vote extends it, so a pre-candidate that never receives the reply cannot delay
+     * this node forever.
      */
     void preVoted() {
         if (grantedTicks == 0) {
-            grantedTicks = node.syncTicks();
+            long missingTicks = elapsedTicks + node.roundTripTicks() - timeoutTicks;
+            grantedTicks = node.syncTicks() + Math.max(0, missingTicks);
             timeoutTicks += grantedTicks;
         }
     }

@@ -150,6 +150,10 @@ final class Leader implements Role {
 
     private void heartbeat(Effects<RaftMessage> effects) {
         replication.heartbeat(effects);
+        onSentToAll();
+    }
+
+    private void onSentToAll() {
         notice.onSent(node.now());
         fastest.onHeartbeat();
     }
@@ -313,7 +317,8 @@ final class Leader implements Role {
         if (replication.sendNew(effects)) {
             notice.onSent(node.now());
         } else if (notice.isDue(node.now())) {
-            heartbeat(effects);
+            replication.sendCommitNotice(effects);
+            onSentToAll();
         }
         transfer.proceed(effects);
     }

@@ -2,6 +2,7 @@ package io.quorate.raft.core;
 
 import static io.quorate.runtime.Invariant.check;
 
+import io.quorate.runtime.core.LinkQueue;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -10,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A new peer is <em>probed</em>: it gets entries once, and then only empty heartbeats, until a
  * reply shows where the logs match. Then entries are <em>replicated</em>: pipelined without waiting
- * for replies, up to the in-flight limit. A peer that needs compacted entries gets a
- * <em>snapshot</em>.
+ * for replies, up to the in-flight limits and the room in the {@link LinkQueue}. A peer that needs
+ * compacted entries gets a <em>snapshot</em>.
  *
  * <p>Invariant: {@code matchIndex < nextIndex}, and {@code matchIndex} never falls.
  */
@@ -27,6 +28,7 @@ final class Progress {
     private record Inflight(long lastIndex, long bytes) {}
 
     private final long session;
+    private final LinkQueue linkQueue;
     private final ArrayDeque<Inflight> inflight = new ArrayDeque<>();
     private long inflightBytes;
     private State state = State.PROBE;
@@ -50,14 +52,20 @@ final class Progress {
      * @param session identifies this instance in messages, so that replies to an earlier
      *     replication session are ignored
      */
-    Progress(long session, long nextIndex, long nowTick) {
+    Progress(long session, long nextIndex, int heartbeatTicks, long nowTick) {
         this.session = session;
+        this.linkQueue = new LinkQueue(heartbeatTicks);
         this.nextIndex = nextIndex;
         this.contactTick = nowTick;
     }
 
     long session() {
         return session;
+    }
+
+    /** The entries that may still be on the link. They are in flight until they are durable too. */
+    LinkQueue link() {
+        return linkQueue;
     }
 
     State state() {
@@ -115,6 +123,7 @@ final class Progress {
         hasReplied = true;
         contactTick = nowTick;
         ackedSequence = Math.max(ackedSequence, sequence);
+        linkQueue.onReply(sequence, nowTick);
     }
 
     /**
@@ -127,6 +136,9 @@ final class Progress {
 
     /** Whether entries may be sent now. */
     boolean maySend(int messagesMax, long bytesMax) {
+        if (!linkQueue.hasRoom()) {
+            return false;
+        }
         return switch (state) {
             case PROBE -> pendingProbe == null;
             case REPLICATE -> inflight.size() < messagesMax && inflightBytes < bytesMax;

@@ -161,6 +161,11 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     }
 
     @Override
+    public void onPeerRoundTrip(NodeId peer, int ticks, Effects<RaftMessage> effects) {
+        node.onRoundTrip(peer, ticks);
+    }
+
+    @Override
     public void onPeerAlive(NodeId peer, Effects<RaftMessage> effects) {
         node.role().onPeerAlive(peer, effects);
     }

@@ -12,7 +12,9 @@ import io.quorate.runtime.core.LeasePromise;
 import io.quorate.runtime.core.TakeoverPause;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The state of one node that its roles share. Every change of term, role, log and commit index
@@ -53,6 +55,7 @@ final class RaftNode {
     private long commitIndex;
     private long now;
     private int roundTripTicks;
+    private final Map<NodeId, Integer> peerRoundTripTicks = new TreeMap<>();
 
     RaftNode(CoreContext context, RaftConfig config, Configuration initial) {
         this.self = context.self();
@@ -177,6 +180,19 @@ final class RaftNode {
 
     void onRoundTrip(int ticks) {
         roundTripTicks = ticks;
+    }
+
+    void onRoundTrip(NodeId peer, int ticks) {
+        peerRoundTripTicks.put(peer, ticks);
+    }
+
+    /** The longest round trip to a voter. */
+    int roundTripTicks() {
+        return roundTripTicks;
+    }
+
+    int roundTripTicks(NodeId peer) {
+        return peerRoundTripTicks.getOrDefault(peer, 0);
     }
 
     /** The longest silence of a peer that counts as in contact: the shortest election timeout. */

@@ -59,7 +59,7 @@ final class Replication {
     }
 
     private Progress newSession(long nextIndex) {
-        return new Progress(sessions, nextIndex, node.now());
+        return new Progress(sessions, nextIndex, config.timing().heartbeatTicks(), node.now());
     }
 
     // ---- the progress of peers ----
@@ -198,6 +198,21 @@ final class Replication {
         endRound();
     }
 
+    /**
+     * As {@link #heartbeat}, but leaves out the peers whose next entries will tell them as much.
+     */
+    void sendCommitNotice(Effects<RaftMessage> effects) {
+        peers.forEach((id, progress) -> send(id, progress, !awaitsRoom(progress), effects));
+        endRound();
+    }
+
+    /**
+     * Whether a peer's next entries wait for its link, which more small messages would only fill.
+     */
+    private boolean awaitsRoom(Progress progress) {
+        return progress.nextIndex() <= log.lastIndex() && !progress.link().hasRoom();
+    }
+
     /** Sends these peers a message without entries, whose reply waits for no sync. */
     void sendEmpty(Collection<NodeId> recipients, Effects<RaftMessage> effects) {
         for (NodeId id : recipients) {
@@ -226,11 +241,15 @@ final class Replication {
 
     /**
      * Sends the entries that each peer lacks, as far as its in-flight limits allow, and returns
-     * whether every peer got some.
+     * whether every peer got some, except those whose links are full.
      */
     boolean sendNew(Effects<RaftMessage> effects) {
+        int reachable = 0;
+        for (Progress progress : peers.values()) {
+            reachable += awaitsRoom(progress) ? 0 : 1;
+        }
         int sent = sendNextBatches(effects);
-        boolean reachesAll = sent == peers.size();
+        boolean reachesAll = sent == reachable;
         while (sent > 0) {
             sent = sendNextBatches(effects);
         }
@@ -283,7 +302,8 @@ final class Replication {
         if (!may || next > log.lastIndex()) {
             return List.of();
         }
-        @Nullable List<Entry> entries = log.slice(next, config.flow().batchBytesMax());
+        long bytesMax = Math.min(config.flow().batchBytesMax(), progress.link().messageBytesMax());
+        @Nullable List<Entry> entries = log.slice(next, bytesMax);
         if (entries == null) {
             node.loads()
                     .forPeer(
@@ -291,7 +311,7 @@ final class Replication {
                             progress.session(),
                             log.lsn(next),
                             log.lsn(log.lastIndex()),
-                            config.flow().batchBytesMax(),
+                            bytesMax,
                             effects);
             return List.of();
         }
@@ -328,6 +348,7 @@ final class Replication {
                 bytes += entry.size();
             }
             progress.sent(prevIndex + entries.size(), bytes, node.now());
+            progress.link().onSent(sequence, bytes, node.now(), node.roundTripTicks(to));
         }
     }
 

@@ -68,6 +68,17 @@ class HintsTest {
                 .isEqualTo("pre-candidate");
     }
 
+    @Test
+    void aFollowerThatGrantsAPreVoteWaitsOneRoundTripForTheElection() {
+        TestNode node = follower(USUAL).step(new Input.RoundTrip<>(100));
+        node.step(new Input.LeaderDown<>());
+
+        assertThat(grantsPreVote(node)).isTrue();
+
+        assertThat(node.tick(99).role()).isEqualTo("follower");
+        assertThat(node.tick(TestNode.ELECTION_MAX).role()).isEqualTo("pre-candidate");
+    }
+
     private static TestNode timedOut(TestNode node) {
         for (int i = 0; i < 4 * TestNode.ELECTION_MAX && node.role().equals("follower"); i++) {
             node.tick(1);

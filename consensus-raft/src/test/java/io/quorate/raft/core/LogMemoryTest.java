@@ -37,7 +37,15 @@ class LogMemoryTest {
         for (int i = 1; i <= COMMANDS; i++) {
             node.propose(i, COMMAND);
         }
-        return node.durable().accept(2);
+        return acceptAll(node.durable(), 2);
+    }
+
+    /** The leader sends more with each reply, as it learns how fast the link is. */
+    private static TestNode acceptAll(TestNode node, int peer) {
+        for (int i = 0; i < COMMANDS; i++) {
+            node.accept(peer);
+        }
+        return node;
     }
 
     private static boolean isInMemory(TestNode node, long index) {
@@ -59,7 +67,7 @@ class LogMemoryTest {
         TestNode node = leader();
         assertThat(node.raft.commitIndex()).isEqualTo(COMMANDS + 1);
         assertThat(isInMemory(node, 2)).isTrue();
-        node.accept(3);
+        acceptAll(node, 3);
         assertOnlyTheNewestAreInMemory(node);
     }
 

@@ -29,7 +29,7 @@ class RefusalsTest {
 
     @Test
     void aPeerThatReceivesASnapshotIsSentNoEntries() {
-        Progress progress = new Progress(1, 1, 0);
+        Progress progress = new Progress(1, 1, 1, 0);
         assertThat(progress.maySend(1, 1)).isTrue();
 
         progress.sendingSnapshot();

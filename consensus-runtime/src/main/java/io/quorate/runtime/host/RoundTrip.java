@@ -9,12 +9,15 @@ import io.quorate.runtime.Effects;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.host.loop.Loop;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The longest round trip to a voter, as the transport measures it, which the core's timeouts
- * follow. Reports an election timeout that is too short for it. Used on the loop lane.
+ * Gives the core the round trips that the transport measures: the one to each member, and the
+ * longest to a voter, which its timeouts follow. Reports an election timeout that is too short for
+ * the longest. Used on the loop lane.
  *
  * @param <M> the core's messages
  */
@@ -40,6 +43,7 @@ final class RoundTrip<M> {
     private final long tickNanos;
     private final long timeoutNanos;
     private final boolean hasLeases;
+    private final Map<NodeId, Integer> peerTicks = new TreeMap<>();
     private long untilPollNanos;
     private int ticks;
     private int tooShortPolls;
@@ -74,6 +78,9 @@ final class RoundTrip<M> {
         List<NodeId> voters = status.membership().voters();
         PeerLink longest = null;
         for (PeerLink link : links.get()) {
+            if (link.connected() && status.membership().contains(link.peer())) {
+                followPeer(link);
+            }
             if (link.connected()
                     && voters.contains(link.peer())
                     && (longest == null || link.roundTripNanos() > longest.roundTripNanos())) {
@@ -86,8 +93,20 @@ final class RoundTrip<M> {
         }
     }
 
+    private int ticksOf(PeerLink link) {
+        return (int) (Math.min(link.roundTripNanos(), FOLLOWED_NANOS_MAX) / tickNanos);
+    }
+
+    private void followPeer(PeerLink link) {
+        int measured = ticksOf(link);
+        if (measured != peerTicks.getOrDefault(link.peer(), 0)) {
+            peerTicks.put(link.peer(), measured);
+            loop.step(new Input.PeerRoundTrip<>(link.peer(), measured));
+        }
+    }
+
     private void follow(PeerLink longest) {
-        int measured = (int) (Math.min(longest.roundTripNanos(), FOLLOWED_NANOS_MAX) / tickNanos);
+        int measured = ticksOf(longest);
         if (measured != ticks) {
             ticks = measured;
             loop.step(new Input.RoundTrip<>(ticks));

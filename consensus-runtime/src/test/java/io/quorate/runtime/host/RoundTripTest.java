@@ -3,6 +3,7 @@ package io.quorate.runtime.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.EngineEvent;
+import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.runtime.Input;
 import java.util.List;
@@ -60,8 +61,11 @@ class RoundTripTest {
 
             assertThat(rig.core().inputs)
                     .containsExactly(
+                            new Input.PeerRoundTrip<>(NodeId.of(2), 28),
                             new Input.RoundTrip<>(28),
+                            new Input.PeerRoundTrip<>(NodeId.of(2), 100),
                             new Input.RoundTrip<>(100),
+                            new Input.PeerRoundTrip<>(NodeId.of(2), 0),
                             new Input.RoundTrip<>(0));
         }
     }

@@ -38,11 +38,24 @@ class PaxosLinksTest {
 
     @ParameterizedTest
     @EnumSource(
-            names = {"HUB", "STALE_HUB"},
+            names = {"HUB", "STALE_HUB", "FOLLOWER_FALLS_BEHIND", "FOLLOWER_COMES_BACK"},
             mode = EnumSource.Mode.EXCLUDE)
     @Seeded
     void theDefaultsKeepARule(LinkRule rule, Seeds seeds) {
         seeds.each(WORLDS, seed -> group(3, 5).onLinks(rule).check(seed, 1));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FOLLOWER_FALLS_BEHIND", "FOLLOWER_COMES_BACK"})
+    @Seeded
+    void theLogFillsAThinLinkWithoutALongQueue(LinkRule rule, Seeds seeds) {
+        seeds.each((WORLDS + 2) / 3, seed -> group(3, 5).onLinks(rule).check(seed, 1));
+    }
+
+    /** In this world, one batch would occupy the link for longer than a peer may be silent. */
+    @Test
+    void aFollowerOnAThinLinkFetchesLargeValuesOnce() {
+        group(3, 5).onLinks(LinkRule.CATCH_UP).check(279_605_220_778L, 1);
     }
 
     @Test
@@ -125,13 +138,31 @@ class PaxosLinksTest {
                         "STEADY_LOAD",
                         "core/Leadership",
                         "flights.overdueAt(peer, now, timeoutTicks)",
-                        "MissedProposals all = flights.missedAt(peer); all.onAnswer(all.probe(1, broadcast.seq(), now, 1)); resendMissed(peer, now, effects); flights.overdueAt(peer, now, timeoutTicks)"),
+                        "MissedProposals all = flights.missedAt(peer); all.onAnswer(all.probe(1, broadcast.seq(), now, 1)); broadcast.sendMissed(peer, flights, effects); flights.overdueAt(peer, now, timeoutTicks)"),
                 arguments(
                         "a timeout requests values again",
                         "CATCH_UP",
                         "core/CatchUp",
                         "case PROBE -> probe(peer, effects);",
                         "case PROBE -> requestMissing(peer, effects);"),
+                arguments(
+                        "proposals ignore the queue that they build",
+                        "FOLLOWER_FALLS_BEHIND",
+                        "core/Backlog",
+                        "&& linkQueue.hasRoom()",
+                        ""),
+                arguments(
+                        "a follower fetches whole batches",
+                        "FOLLOWER_COMES_BACK",
+                        "core/LearnWindow",
+                        "Math.min(batchBytes, bytes)",
+                        "batchBytes"),
+                arguments(
+                        "a follower fetches values that are on their way",
+                        "FOLLOWER_FALLS_BEHIND",
+                        "core/CatchUp",
+                        "return follows ?",
+                        "return false ?"),
                 arguments(
                         "timeouts ignore the round trip",
                         "STEADY_LOAD",

@@ -39,11 +39,24 @@ class RaftLinksTest {
 
     @ParameterizedTest
     @EnumSource(
-            names = {"HUB", "STALE_HUB"},
+            names = {"HUB", "STALE_HUB", "FOLLOWER_FALLS_BEHIND", "FOLLOWER_COMES_BACK"},
             mode = EnumSource.Mode.EXCLUDE)
     @Seeded
     void theDefaultsKeepARule(LinkRule rule, Seeds seeds) {
         seeds.each(WORLDS, seed -> group(3, 5).onLinks(rule).check(seed, 1));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FOLLOWER_FALLS_BEHIND", "FOLLOWER_COMES_BACK"})
+    @Seeded
+    void theLogFillsAThinLinkWithoutALongQueue(LinkRule rule, Seeds seeds) {
+        seeds.each((WORLDS + 2) / 3, seed -> group(3, 5).onLinks(rule).check(seed, 1));
+    }
+
+    /** In this world, a voter's timeout would end just after it has granted a pre-vote. */
+    @Test
+    void aVoterLetsTheCandidateThatItSupportsGoFirst() {
+        group(3, 5).onLinks(LinkRule.FAR_VOTER).check(660_786_388_572L, 1);
     }
 
     @Test
@@ -122,6 +135,30 @@ class RaftLinksTest {
                         "transfer/TransferWindow",
                         "roundTrip.nanos() / 4",
                         "roundTrip.nanos() * 4"),
+                arguments(
+                        "the log ignores the queue that it builds",
+                        SNAPSHOT,
+                        "core/Progress",
+                        "if (!linkQueue.hasRoom()) {",
+                        "if (false) {"),
+                arguments(
+                        "a window never narrows",
+                        "FOLLOWER_FALLS_BEHIND",
+                        "host/../core/LinkWindow",
+                        "bytes = Math.clamp(fitting, BYTES_MIN, bytes);",
+                        ""),
+                arguments(
+                        "a window takes its own queue for the round trip",
+                        "FOLLOWER_FALLS_BEHIND",
+                        "host/../core/LinkWindow",
+                        "long shownTicks = Math.min(ticks, measuredTicks);",
+                        "long shownTicks = Math.min(ticks, measuredTicks); roundTripTicks = shownTicks;"),
+                arguments(
+                        "a window ignores the round trip",
+                        "FOLLOWER_COMES_BACK",
+                        "host/RoundTrip",
+                        "loop.step(new Input.PeerRoundTrip<>(link.peer(), measured));",
+                        ""),
                 arguments(
                         "the farthest voter sets the turns",
                         "FAR_VOTER",

@@ -245,6 +245,8 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
                 || fieldName.endsWith("Ticks")
                 || fieldName.equals("backoff")
                 || fieldName.equals("catchUpWatch")
+                || fieldName.equals("linkQueue")
+                || fieldName.equals("linkWindow")
                 || fieldName.equals("watchedBallot")
                 || fieldName.equals("successorGoal")
                 || fieldName.equals("witness");

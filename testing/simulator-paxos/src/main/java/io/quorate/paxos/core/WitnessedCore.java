@@ -222,6 +222,11 @@ public class WitnessedCore implements ProtocolCore<PaxosMessage> {
     }
 
     @Override
+    public void onPeerRoundTrip(NodeId peer, int ticks, Effects<PaxosMessage> effects) {
+        core.onPeerRoundTrip(peer, ticks, effects);
+    }
+
+    @Override
     public void onPeerAlive(NodeId peer, Effects<PaxosMessage> effects) {
         core.onPeerAlive(peer, effects);
     }

@@ -171,6 +171,7 @@ public final class SearchedRaft implements SearchedProtocol<RaftMessage, RaftVie
         return fieldName.equals("now")
                 || fieldName.equals("backoff")
                 || fieldName.equals("catchUpWatch")
+                || fieldName.equals("linkQueue")
                 || fieldName.endsWith("Tick")
                 || fieldName.endsWith("Ticks");
     }

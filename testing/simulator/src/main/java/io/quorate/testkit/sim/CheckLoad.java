@@ -22,6 +22,7 @@ final class CheckLoad {
     private final Oracle oracle;
     private int outstanding;
     private int failures;
+    private long writtenBytes;
     private int lastBegun = -1;
     private int lastAcknowledged = -1;
     private long lastSuccessNanos;
@@ -52,6 +53,11 @@ final class CheckLoad {
     /** The writes that were refused, or whose outcome is unknown. */
     int failures() {
         return failures;
+    }
+
+    /** The size of all commands that were proposed in the simulator's own group. */
+    long writtenBytes() {
+        return writtenBytes;
     }
 
     /** Returns a test of whether a write that begins after this call has been acknowledged. */
@@ -160,6 +166,7 @@ final class CheckLoad {
         lastBegun = operation;
         Bytes command = cluster.workload().command(operation, bytes);
         outstanding++;
+        writtenBytes += command.size();
         at.run(() -> engine.propose(command).thenAccept(result -> onResult(at, operation, result)));
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Puts a cluster that has converged into the situation of a {@link LinkRule}, and checks it. */
 final class LinkCheck {
@@ -48,6 +49,10 @@ final class LinkCheck {
                     case HUNG_DISK -> () -> hungDisk(leader);
                     case HUB -> () -> hub(follower);
                     case STALE_HUB -> () -> staleHub(leader, follower);
+                    case FOLLOWER_FALLS_BEHIND ->
+                            () -> thinLink(leader, follower, QueueCheck::fallBehind);
+                    case FOLLOWER_COMES_BACK ->
+                            () -> thinLink(leader, follower, QueueCheck::comeBack);
                 };
         check.run();
         load.stop();
@@ -105,6 +110,17 @@ final class LinkCheck {
         requireSameLeader(leader, epoch, "while a follower catches up");
         long needed = written * (cluster.size() - 2);
         requireOnce(links.payloadBytes() - before - needed, written, "while a follower catches up");
+    }
+
+    private void thinLink(SimProcess leader, SimNode follower, Consumer<QueueCheck> check) {
+        long epoch = epochOf(leader);
+        long before = links.payloadBytes();
+        long writtenBefore = load.writtenBytes();
+        check.accept(QueueCheck.thinning(cluster, load, follower));
+        long written = load.writtenBytes() - writtenBefore;
+        requireSameLeader(leader, epoch, "beside a thin link");
+        long needed = written * (cluster.size() - 2);
+        requireOnce(links.payloadBytes() - before - needed, written, "beside a thin link");
     }
 
     private void silentLeader(SimProcess leader) {

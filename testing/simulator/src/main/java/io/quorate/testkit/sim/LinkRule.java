@@ -47,5 +47,12 @@ public enum LinkRule {
      * As {@link #HUB}, but that follower lacks decided commands, and the leader is cut off from it
      * too.
      */
-    STALE_HUB
+    STALE_HUB,
+    /**
+     * One follower's links are too thin for the load. The log fills them, crosses them once, and
+     * keeps only a short queue before them.
+     */
+    FOLLOWER_FALLS_BEHIND,
+    /** As {@link #FOLLOWER_FALLS_BEHIND}, for the log that a follower has missed in an absence. */
+    FOLLOWER_COMES_BACK
 }

@@ -79,6 +79,17 @@ final class SimLinks {
             this.delayNanos = delayNanos;
         }
 
+        Connection connection(Channel channel) {
+            return connections.get(channel == Channel.BULK ? 1 : 0);
+        }
+
+        long queueNanos(Channel channel) {
+            return connection(channel).unsentBytes
+                    * 1_000L
+                    * MILLI
+                    / Math.min(bytesPerSecond, bytesPerSecondMax);
+        }
+
         /** Sends the next segment, of each connection in turn. */
         void sendNext() {
             turn = connections.get(1 - turn).unsent.isEmpty() ? turn : 1 - turn;
@@ -145,6 +156,7 @@ final class SimLinks {
     private final long bufferBytes;
     private final List<Link> links = new ArrayList<>();
     private boolean isMeasured = true;
+    private boolean measuresQueues;
     private long bulkBytes;
 
     /**
@@ -234,12 +246,22 @@ final class SimLinks {
 
     /** The round trip that a transport reports. */
     long measuredNanos(int from, int to) {
-        return isMeasured ? 2 * link(from, to).delayNanos : 0;
+        long queueNanos =
+                measuresQueues
+                        ? link(from, to).queueNanos(Channel.MESSAGES)
+                                + link(to, from).queueNanos(Channel.MESSAGES)
+                        : 0;
+        return isMeasured ? 2 * link(from, to).delayNanos + queueNanos : 0;
     }
 
     /** Whether the transports report round trips from now on. */
     void measure(boolean on) {
         isMeasured = on;
+    }
+
+    /** Whether the reported round trips include the queues, as those of real pings may. */
+    void measureQueues(boolean on) {
+        measuresQueues = on;
     }
 
     /** The bytes of large envelopes that all links have carried. */
@@ -252,21 +274,15 @@ final class SimLinks {
         return bulkBytes;
     }
 
-    /** How long the bulk data that waits before the links of a machine will occupy them. */
-    long bulkQueueNanos(int machine) {
-        return linksOf(machine)
-                .mapToLong(link ->
-                        link.connections.get(1).unsentBytes
-                                * 1_000L
-                                * MILLI
-                                / Math.min(bytesPerSecond, link.bytesPerSecondMax))
-                .sum();
+    /** How long what waits on one channel before the links of a machine will occupy them. */
+    long queueNanos(int machine, Channel channel) {
+        return linksOf(machine).mapToLong(link -> link.queueNanos(channel)).sum();
     }
 
     /** Queues an envelope, and returns false if its connection is closed or its buffer is full. */
     boolean send(int from, int to, Channel channel, int bytes, Runnable delivery) {
         Link link = link(from, to);
-        Connection connection = link.connections.get(channel == Channel.BULK ? 1 : 0);
+        Connection connection = link.connection(channel);
         if (world.timeline.now() < link.closedUntil || connection.unsentBytes > bufferBytes) {
             return false;
         }

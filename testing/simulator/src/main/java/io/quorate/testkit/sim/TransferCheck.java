@@ -1,17 +1,24 @@
 package io.quorate.testkit.sim;
 
+import io.quorate.api.Channel;
 import io.quorate.api.ConsensusEngine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/** Lets a follower need a large snapshot, and checks how that uses its link. */
+/**
+ * Lets a follower need a large snapshot, and the log after it, and checks how they use its link.
+ */
 final class TransferCheck {
 
     /** More than the engines keep in their logs by default. */
     private static final int MISSED_COMMANDS = 11_000;
 
     private static final int BURST_COMMANDS = 1_000;
+
+    /** The commands after the snapshot are together as large as the snapshot. */
+    private static final int LATER_COMMAND_BYTES = 8 << 10;
+
     private static final int SNAPSHOT_BYTES_MAX = 4_000_000;
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000 * MILLI;
@@ -40,14 +47,16 @@ final class TransferCheck {
         long linkNanos = 4 * SECOND + 40 * load.stepNanos();
         long bytes = Math.min(SNAPSHOT_BYTES_MAX, linkNanos / links.nanosFor(1_000) * 1_000);
         leaveBehind(follower, (int) bytes);
-        links.throttle(follower.index(), bytes * SECOND / linkNanos);
+        long bytesPerSecond = bytes * SECOND / linkNanos;
+        links.throttle(follower.index(), bytesPerSecond);
         long before = links.bulkBytes();
         cluster.network().heal();
         load.start(SECOND / 10);
         load.await("no snapshot is sent", CheckLoad.PATIENCE, () -> links.bulkBytes() > before);
         watch(follower, before + bytes, linkNanos, linkNanos * QUEUED_BYTES / bytes);
         load.stop();
-        load.await("a follower does not catch up", CheckLoad.PATIENCE, load::haveAllCaughtUp);
+        new QueueCheck(cluster, load, follower, bytesPerSecond)
+                .watch("a follower after its snapshot", linkNanos, load::haveAllCaughtUp);
         if (links.bulkBytes() - before > bytes * 6 / 5) {
             world.fail("a snapshot of " + bytes + " bytes takes " + (links.bulkBytes() - before));
         }
@@ -75,6 +84,11 @@ final class TransferCheck {
             }
         }
         load.pass(10 * SECOND);
+        for (int written = 0; written < snapshotBytes; written += LATER_COMMAND_BYTES) {
+            load.write(LATER_COMMAND_BYTES);
+            load.pass(MILLI + links.nanosFor(LATER_COMMAND_BYTES));
+        }
+        load.await("commands have no outcome", CheckLoad.PATIENCE, () -> load.outstanding() == 0);
         others.forEach(other -> links.reset(follower.index(), other.index(), 0));
     }
 
@@ -89,7 +103,10 @@ final class TransferCheck {
                 "a snapshot does not fill its link, and arrive",
                 Duration.ofNanos(linkNanos * 5 / 4),
                 () -> {
-                    samples[links.bulkQueueNanos(follower.index()) > queueNanosMax ? 1 : 0]++;
+                    samples[
+                            links.queueNanos(follower.index(), Channel.BULK) > queueNanosMax
+                                    ? 1
+                                    : 0]++;
                     return links.bulkBytes() >= endBytes;
                 });
         if (samples[1] > samples[0] / 10) {

@@ -1,0 +1,86 @@
+package io.quorate.runtime.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayDeque;
+import org.junit.jupiter.api.Test;
+
+/** A sender with endless entries, on a link that delivers in order at a fixed rate. */
+class LinkQueueTest {
+
+    private static final int HEARTBEAT_TICKS = 10;
+    private static final int QUEUE_TICKS = 3 * HEARTBEAT_TICKS;
+
+    private record Reply(long sequence, double tick, long bytes) {}
+
+    private final LinkQueue queue = new LinkQueue(HEARTBEAT_TICKS);
+    private final ArrayDeque<Reply> replies = new ArrayDeque<>();
+    private long now;
+    private long sequence;
+    private double busyUntil;
+
+    /** Runs the link, whose pings wait in its queue too, and returns its average rate. */
+    private double run(int ticks, long bytesPerTick, int roundTripTicks) {
+        long delivered = 0;
+        for (int i = 0; i < ticks; i++) {
+            now++;
+            while (!replies.isEmpty() && replies.getFirst().tick <= now) {
+                Reply reply = replies.removeFirst();
+                delivered += reply.bytes;
+                queue.onReply(reply.sequence, now);
+            }
+            while (queue.hasRoom()) {
+                long bytes = Math.min(1 << 20, queue.messageBytesMax());
+                queue.onSent(++sequence, bytes, now, roundTripTicks + (int) queueTicks());
+                busyUntil = Math.max(busyUntil, now) + (double) bytes / bytesPerTick;
+                replies.addLast(new Reply(sequence, busyUntil + roundTripTicks, bytes));
+            }
+        }
+        return (double) delivered / ticks;
+    }
+
+    private double queueTicks() {
+        return Math.max(0, busyUntil - now);
+    }
+
+    @Test
+    void aFastLongLinkIsFullAfterAFewRoundTrips() {
+        run(6 * 20, 1 << 20, 20);
+
+        assertThat(run(1_000, 1 << 20, 20)).isGreaterThan(0.95 * (1 << 20));
+    }
+
+    @Test
+    void theQueueBeforeAThinLinkStaysShort() {
+        run(1_000, 1_000, 2);
+
+        assertThat(run(10_000, 1_000, 2)).isGreaterThan(950);
+        assertThat(queueTicks()).isLessThan(2 * QUEUE_TICKS);
+    }
+
+    @Test
+    void theQueueShrinksWhenTheLinkBecomesThin() {
+        run(1_000, 100_000, 2);
+        run(5_000, 1_000, 2);
+
+        assertThat(queueTicks()).isLessThan(2 * QUEUE_TICKS);
+    }
+
+    @Test
+    void aLinkThatBecomesLongerIsFilledAgain() {
+        run(1_000, 100_000, 0);
+        run(3_000, 100_000, 80);
+
+        assertThat(run(2_000, 100_000, 80)).isGreaterThan(95_000);
+    }
+
+    @Test
+    void theReplyToAHeartbeatMakesRoomAfterALoss() {
+        queue.onSent(1, 1 << 20, 0, 0);
+        assertThat(queue.hasRoom()).isFalse();
+
+        queue.onReply(2, 1_000);
+
+        assertThat(queue.hasRoom()).isTrue();
+    }
+}
