@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * attempts in flight, retries the oldest command alone until a replica settles it, and sends the
  * others again behind it.
  *
- * <p>An overload is no reason to look for another replica. The pipeline then stays, and goes on at a slower {@link Pace}.
+ * <p>An overload is no reason to look for another replica. The pipeline then stays, and goes on at
+ * a slower {@link Pace}.
  */
 final class Pipeline {
 
@@ -74,8 +75,6 @@ final class Pipeline {
     private boolean isShedding;
 
     private boolean hasNewRefusal;
-
-    
 
     private int succeeded;
 
@@ -218,9 +217,9 @@ final class Pipeline {
         }
         if (failure == null) {
             succeeded++;
-            
+
             overload = state == State.FLOWING ? null : overload;
-            pace.onSucceeded(reply.getResult().getSerializedSize());
+            pace.onSucceeded(Session.keptBytesOf(reply));
             lastProblem = "";
             session.succeed(command, reply);
             return null;

@@ -24,6 +24,9 @@ final class Session {
     /** The size of the unfinished commands, from which further ones wait. */
     private static final long BYTES_MAX = 4 << 20;
 
+    /** A guess, since the reply does not tell the size. */
+    private static final int LOST_RESULT_BYTES = 4 << 20;
+
     private final String id;
     private final SubmitRequest.Builder request;
     private final SequenceNumbers numbers = new SequenceNumbers(WINDOW_SIZE);
@@ -100,8 +103,15 @@ final class Session {
         return commands.stream().filter(command -> !command.isFinished()).toList();
     }
 
+    /** What the group keeps of a reply. It keeps a result that was too large for the port too. */
+    static int keptBytesOf(SubmitReply reply) {
+        return reply.getResult().hasLost()
+                ? LOST_RESULT_BYTES
+                : reply.getResult().getSerializedSize();
+    }
+
     void succeed(Command command, SubmitReply reply) {
-        keptBytes += reply.getResult().getSerializedSize();
+        keptBytes += keptBytesOf(reply);
         command.succeed(reply);
         remove(command);
     }

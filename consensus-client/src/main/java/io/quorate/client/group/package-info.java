@@ -6,8 +6,8 @@
  *
  * <ul>
  *   <li>Commands: each {@code Command} waits in the {@code CommandQueue}, gets its number from the
- *       {@code Session}, and is sent and retried by the {@code Pipeline}, at its {@code Pace}. Its outcome goes to a
- *       {@link Receiver}.
+ *       {@code Session}, and is sent and retried by the {@code Pipeline}, at its {@code Pace}. Its
+ *       outcome goes to a {@link Receiver}.
  *   <li>{@code Discovery} finds the members and the leader, and {@link FeedReader} follows the
  *       feed.
  *   <li>{@code PortCalls} retries a {@link PortMethod} at each {@code PortNode}, over its {@link

@@ -60,7 +60,10 @@ final class FeedCall extends ClientCall.Listener<FeedReply> implements Connectio
         } else {
             call.sendMessage(request);
             call.halfClose();
-            call.request(requested);
+            // gRPC ends a call that is asked for no reply.
+            if (requested > 0) {
+                call.request(requested);
+            }
         }
     }
 

@@ -76,6 +76,16 @@ class FeedCallTest {
     }
 
     @Test
+    void pausedFeedAsksAPlainOneForNothing() {
+        feed.open();
+        steps.clear();
+
+        feed.onClose(Status.UNIMPLEMENTED, new Metadata());
+
+        assertThat(steps).containsExactly("Feed", "no credit", "half-close");
+    }
+
+    @Test
     void replicaThatLacksTheMethodServesAPlainFeed() {
         feed.open();
         feed.request();

@@ -71,7 +71,7 @@ final class Announcements {
         out.writeInt(ownVersion);
         out.writeLong(ownKeyBytes.getAsLong());
         // Release 0.6.0 takes any number but 0 for the order.
-        out.writeByte(rules.ordinal());
+        out.writeByte(rules.encode());
         out.writeLong(membershipVersion);
         out.writeBoolean(haveCallersBegun);
         byte[] address = ownClientAddress.get().getBytes(StandardCharsets.UTF_8);
@@ -90,7 +90,7 @@ final class Announcements {
         long keyBytes = hasVersion ? in.getLong() : Long.MAX_VALUE;
         boolean knowsOrder = in.remaining() >= 1 + Long.BYTES;
         if (knowsOrder) {
-            onBegun(CallRules.values()[Math.clamp(in.get(), 0, CallRules.BOUNDED.ordinal())]);
+            onBegun(CallRules.decode(in.get()));
         }
         long itsMembers = knowsOrder ? in.getLong() : 0;
         Optional<String> address = readCallers(in);

@@ -23,6 +23,8 @@ final class CallerOrder {
 
         /** The highest number that may run, as far as this replica can tell. */
         long last;
+
+        long acknowledged;
     }
 
     private final Map<Long, Commands> bySession = new HashMap<>();
@@ -39,10 +41,17 @@ final class CallerOrder {
                         leave(session, call, failure == null && !applied.isPutOff()));
     }
 
+    /** Whether a command acknowledges more than those of its session that are here. */
+    synchronized boolean acknowledgesMore(long session, CallerCommand call) {
+        Commands commands = bySession.get(session);
+        return call.acknowledged() > (commands == null ? 0 : commands.acknowledged);
+    }
+
     private synchronized void enter(long session, CallerCommand call) {
         check(session, call);
         Commands commands = bySession.computeIfAbsent(session, _ -> new Commands());
         commands.count++;
+        commands.acknowledged = Math.max(commands.acknowledged, call.acknowledged());
         commands.last = Math.max(commands.last, call.sequence());
     }
 

@@ -141,12 +141,19 @@ public final class CallerRelay {
                     SEQUENCE_MAX, Long.toUnsignedString(sequence));
         }
         check(null, Bytes.EMPTY);
+        return sendAcknowledgement(session, sequence);
+    }
+
+    /** It bypasses the queue, since the commands there may wait for the room that it makes. */
+    private CompletionStage<Applied> sendAcknowledgement(long session, long sequence) {
         Function<Route.View, Bytes> encoder =
                 view ->
                         SessionCommand.Call.acknowledgement(
-                                        view.timestamp().orElseThrow(), session, sequence)
+                                        view.timestamp().orElseThrow(),
+                                        session,
+                                        sequence,
+                                        isBounded())
                                 .encode();
-        // It bypasses the queue, since the commands there may wait for the room that it makes.
         return whenSupported(false, () -> attempts.send(session, sequence, 0, encoder));
     }
 
@@ -220,6 +227,9 @@ public final class CallerRelay {
         int awaited = versioning.awaitedBy(call.command(), requiredVersion);
         Supplier<CompletionStage<Applied>> checked =
                 () -> versioning.whenDecodable(call.command(), send);
+        if (replica.isRoomForCallersShort() && order.acknowledgesMore(session, call)) {
+            sendAcknowledgement(session, call.acknowledged());
+        }
         return order.pass(
                         session,
                         call,

@@ -165,7 +165,8 @@ final class ClientSession {
                 Run.of(
                         id,
                         last,
-                        SessionCommand.Call.acknowledgement(confirmedMillis, id, last).encode()));
+                        SessionCommand.Call.acknowledgement(confirmedMillis, id, last, false)
+                                .encode()));
     }
 
     /** Removes a command that has its final outcome. */

@@ -564,12 +564,18 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                 parts.engine,
                                 context.limits(),
                                 new PendingLimit(context.limits(), parts.memory),
-                                new ResultGate(deduplicator.callers(), lanes),
+                                new ResultGate(this::isRoomForCallersShort, lanes),
                                 lanes::nanoTime,
                                 (applied, failed) -> failed == null && !applied.isPutOff()),
                         context.limits());
         callers = relay;
         return relay;
+    }
+
+    /** Calls that are not bounded neither wait for room nor drop abandoned results. */
+    boolean isRoomForCallersShort() {
+        return deduplicator.callers().isRoomShort()
+                && clocks.announcements().rules().include(CallRules.BOUNDED);
     }
 
     private void withAttempts(Consumer<CallerAttempts> action) {

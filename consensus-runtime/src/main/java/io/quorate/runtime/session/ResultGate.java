@@ -4,6 +4,7 @@ import io.quorate.runtime.admission.AdmissionQueue;
 import io.quorate.runtime.host.Lanes;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * Keeps the commands of remote callers in their queue while the room for {@link KeptResults} is
@@ -16,22 +17,22 @@ final class ResultGate implements AdmissionQueue.Gate {
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
-    private final CallerSessions table;
+    private final BooleanSupplier isRoomShort;
     private final Lanes lanes;
     private final AtomicBoolean isPolling = new AtomicBoolean();
 
     /** Guarded by the queue. */
     private long passedNanos;
 
-    ResultGate(CallerSessions table, Lanes lanes) {
-        this.table = table;
+    ResultGate(BooleanSupplier isRoomShort, Lanes lanes) {
+        this.isRoomShort = isRoomShort;
         this.lanes = lanes;
         this.passedNanos = lanes.nanoTime();
     }
 
     @Override
     public boolean tryPass(long nowNanos, Runnable wake) {
-        if (!table.isRoomShort() || nowNanos - passedNanos >= TRICKLE_NANOS) {
+        if (!isRoomShort.getAsBoolean() || nowNanos - passedNanos >= TRICKLE_NANOS) {
             passedNanos = nowNanos;
             return true;
         }

@@ -112,8 +112,10 @@ sealed interface SessionCommand {
         }
 
         /** A call without effect, which lets the group forget the results up to its number. */
-        static Call acknowledgement(long timeMillis, long session, long sequence) {
-            return new Call(timeMillis, session, sequence, sequence, null, Bytes.EMPTY);
+        static Call acknowledgement(
+                long timeMillis, long session, long sequence, boolean isBounded) {
+            return new Call(
+                    timeMillis, session, sequence, sequence, null, Bytes.EMPTY, false, isBounded);
         }
 
         private byte kind() {

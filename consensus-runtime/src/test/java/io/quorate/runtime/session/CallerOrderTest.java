@@ -1,5 +1,6 @@
 package io.quorate.runtime.session;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
@@ -44,6 +45,15 @@ class CallerOrderTest {
 
         first.complete(RAN);
         order.check(SESSION, call(3, 0));
+    }
+
+    @Test
+    void anAcknowledgementIsNewOnce() {
+        assertThat(order.acknowledgesMore(SESSION, call(1, 0))).isFalse();
+        assertThat(order.acknowledgesMore(SESSION, call(5, 4))).isTrue();
+        pass(5, 4);
+        assertThat(order.acknowledgesMore(SESSION, call(6, 4))).isFalse();
+        assertThat(order.acknowledgesMore(SESSION, call(6, 5))).isTrue();
     }
 
     @Test

@@ -209,6 +209,10 @@ class KeptResultsTest {
                     .as("which keeps nothing alive")
                     .isEqualTo(Kind.DEFERRED);
         }
+        apply(
+                next(
+                        SessionCommand.Call.acknowledgement(late - 1, gone.getFirst(), 0, true)
+                                .encode()));
         assertThat(apply(call(late, live, 1, 0, 1))).isEqualTo(Kind.APPLIED);
 
         assertThat(apply(call(late, gone.getFirst(), 1, 0, 1))).isEqualTo(Kind.RETRY);
