@@ -135,8 +135,11 @@ class RemoteQueriesTest {
      * state.
      */
     private static void flush(RemoteGroup<Long, byte[]> client) {
-        assertThatThrownBy(() -> join(client.query(NamedQuery.of("unknown", Codec.LONG), null)))
-                .hasMessageContaining("declares");
+        NamedQuery<Void, Long> unknown = NamedQuery.of("unknown", Codec.LONG);
+        // A client with a short timeout may need several attempts.
+        Polling.await(() ->
+                join(client.query(unknown, null).handle((none, failure) -> failure.getMessage()))
+                        .contains("declares"));
     }
 
     private void assertNoneHasBegun() {
