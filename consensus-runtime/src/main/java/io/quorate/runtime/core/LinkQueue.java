@@ -3,12 +3,14 @@ package io.quorate.runtime.core;
 import java.util.ArrayDeque;
 
 /**
- * The messages with entries that a leader has sent to one peer, and that may still be on the link.
- * The leader keeps them within a {@link LinkWindow}.
+ * Internal. The messages with entries that a leader has sent to one peer, and that may still be on
+ * the link. The leader keeps them within a {@link LinkWindow}.
  *
  * <p>The leader numbers its messages, and each reply repeats a number. A reply shows that its
  * message and all earlier ones have left the link, whether they have arrived or were lost. So the
  * reply to a heartbeat makes room, and neither a loss nor the peer's disk holds the queue up.
+ *
+ * @hidden
  */
 public final class LinkQueue {
 

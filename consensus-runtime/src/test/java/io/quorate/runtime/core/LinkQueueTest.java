@@ -32,7 +32,7 @@ class LinkQueueTest {
             while (queue.hasRoom()) {
                 long bytes = Math.min(1 << 20, queue.messageBytesMax());
                 queue.onSent(++sequence, bytes, now, roundTripTicks + (int) queueTicks());
-                busyUntil = Math.max(busyUntil, now) + (double) bytes / bytesPerTick;
+                busyUntil = Math.max(busyUntil, (double) now) + (double) bytes / bytesPerTick;
                 replies.addLast(new Reply(sequence, busyUntil + roundTripTicks, bytes));
             }
         }
@@ -40,7 +40,7 @@ class LinkQueueTest {
     }
 
     private double queueTicks() {
-        return Math.max(0, busyUntil - now);
+        return Math.max(0.0, busyUntil - now);
     }
 
     @Test
