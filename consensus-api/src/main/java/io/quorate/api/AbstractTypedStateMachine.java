@@ -20,9 +20,6 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
     private final DeclaredQueries queries = new DeclaredQueries();
     private volatile @Nullable GroupContext context;
 
-    /** Apply thread only. */
-    private boolean areResultsLimited;
-
     AbstractTypedStateMachine(Codec<C> commands, Codec<R> results) {
         this.commands = commands;
         this.results = results;
@@ -148,7 +145,7 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
      *
      * @throws CommandFailedException if {@code execute} threw an exception
      * @throws IllegalStateException if the command was applied, but the codec failed on its result,
-     *     or that has more than 32 MiB
+     *     or that exceeds both 32 MiB and an eighth of the heap
      */
     public final R decodeResult(Bytes result) {
         return EncodedResult.parse(result).decode(results);
@@ -222,23 +219,10 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
         return EncodedResult.thrown(cause).stored();
     }
 
-    /**
-     * Sets whether the next commands lose results that are too large to be kept. Sessions store
-     * their results, so this depends on the command in the log. Internal.
-     *
-     * @hidden
-     */
-    public final void setResultsLimited(boolean areLimited) {
-        areResultsLimited = areLimited;
-    }
-
     /** The result of a command that has returned. */
     final Bytes encodeResult(Decision decision, @Nullable R result) {
         try {
-            return (areResultsLimited
-                            ? EncodedResult.ofCommand(result, results)
-                            : EncodedResult.of(result, results))
-                    .stored();
+            return EncodedResult.ofCommand(result, results).stored();
         } catch (Error e) {
             throw blame(decision, e);
         }

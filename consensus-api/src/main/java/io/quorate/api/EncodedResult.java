@@ -32,11 +32,9 @@ public record EncodedResult(Kind kind, Bytes body) {
         }
     }
 
-    /**
-     * The largest value of a command. Sessions keep results, so this is the same at all replicas. A
-     * heap of 256 MiB has room for one of this size with its copies.
-     */
-    static final int COMMAND_VALUE_BYTES_MAX = 32 << 20;
+    /** The largest value of a command. The heap has room for one of this size with its copies. */
+    static final long COMMAND_VALUE_BYTES_MAX =
+            Math.max(32 << 20, Runtime.getRuntime().maxMemory() / 8);
 
     public static final EncodedResult NULL = new EncodedResult(Kind.NULL, Bytes.EMPTY);
 

@@ -203,7 +203,15 @@ class RemoteQueriesTest {
 
     @Test
     void oversizedResultIsLostAndTheReplicaGoesOn() {
-        assertThatThrownBy(() -> join(replica.typed(state).submit((32L << 20) + 1)))
+        assertThatThrownBy(() ->
+                        join(
+                                replica.typed(state)
+                                        .submit(
+                                                Math.max(
+                                                                32 << 20,
+                                                                Runtime.getRuntime().maxMemory()
+                                                                        / 8)
+                                                        + 1)))
                 .hasMessageContaining("the command was applied")
                 .hasMessageContaining("exceeds the limit");
         assertThat(join(group.submit(2L))).hasSize(2);

@@ -406,7 +406,7 @@ class ClientPortTest {
                 });
 
         assertThat(end.getCode()).isEqualTo("OVERLOADED");
-        assertThat(end.getOutcomeUnknown()).as("a copy may still run").isTrue();
+        assertThat(end.getOutcomeUnknown()).isTrue();
         assertThat(caller.result(command("5", modest, 1))).isEqualTo("5");
 
         caller.acknowledge(greedy, 5);

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +28,11 @@ public final class SessionTable {
      */
     public static final int SESSIONS_MAX = 10_000;
 
+    /** The size up to which an outcome is small. Larger ones are counted apart. */
+    public static final int SMALL_BYTES_MAX = 256;
+
     /** The heap that an outcome takes beside its bytes. */
-    public static final int OUTCOME_OVERHEAD_BYTES = 64;
+    private static final int OUTCOME_OVERHEAD_BYTES = 64;
 
     /** The maximum number of expired sessions that one command removes. */
     private static final int EXPIRED_PER_COMMAND = 4;
@@ -58,7 +62,11 @@ public final class SessionTable {
         private final long timeoutMillis;
         private long lastMillis;
 
-        private long keptBytes;
+        /** The heap that its small outcomes take, if a remote caller has it. */
+        private long callerBytes;
+
+        private long largeBytes;
+        private long largeMillis;
 
         /**
          * The outcomes by sequence number. The window's floor is the highest sequence number that
@@ -90,14 +98,14 @@ public final class SessionTable {
             return outcomes.get(sequence);
         }
 
-        /** The heap that its outcomes take. */
-        public long keptBytes() {
-            return keptBytes;
+        /** The size of its large outcomes. */
+        public long largeBytes() {
+            return largeBytes;
         }
 
-        /** The group's time at which it was last renewed. */
-        public long lastMillis() {
-            return lastMillis;
+        /** The group's time at which it last got a large outcome. That is not stored. */
+        public long largeMillis() {
+            return largeMillis;
         }
 
         /** Visits the outcomes with their sequence numbers. */
@@ -128,6 +136,7 @@ public final class SessionTable {
                             .thenComparingLong(Session::id));
     private long nowMillis;
     private int callerSessions;
+    private long largeCallerBytes;
     private long callerBytes;
 
     /**
@@ -165,6 +174,7 @@ public final class SessionTable {
         recent = null;
         callerSessions = 0;
         callerBytes = 0;
+        largeCallerBytes = 0;
         nowMillis = storedMillis;
     }
 
@@ -227,6 +237,11 @@ public final class SessionTable {
         return true;
     }
 
+    /** An open session; null if it has ended. */
+    public @Nullable Session get(long id) {
+        return sessions.get(id);
+    }
+
     /** Whether the session is open. */
     public boolean contains(long id) {
         return sessions.containsKey(id);
@@ -239,7 +254,8 @@ public final class SessionTable {
             recent = null;
             byDeadline.remove(session);
             callerSessions -= id < 0 ? 1 : 0;
-            callerBytes -= id < 0 ? session.keptBytes : 0;
+            callerBytes -= session.callerBytes;
+            largeCallerBytes -= id < 0 ? session.largeBytes : 0;
             session.forEachOutcome((outcome, sequence) -> changes.deleteOutcome(id, sequence));
             changes.deleteSession(id);
         }
@@ -261,29 +277,18 @@ public final class SessionTable {
             session.lastMillis = nowMillis;
             byDeadline.add(session);
         }
-        dropOutcomes(session, acknowledged, changes);
-        changes.putSession(session);
-        return session;
-    }
-
-    /** As {@link #renew}, but the session's timeout runs on. */
-    public @Nullable Session acknowledge(long id, long acknowledged, Changes changes) {
-        Session session = find(id);
-        if (session != null && acknowledged > session.acknowledged()) {
-            dropOutcomes(session, acknowledged, changes);
-            changes.putSession(session);
-        }
-        return session;
-    }
-
-    private void dropOutcomes(Session session, long acknowledged, Changes changes) {
         if (acknowledged > session.acknowledged()) {
-            for (int i = 1; i <= Math.min(windowSize, acknowledged - session.acknowledged()); i++) {
+            for (int i = 1;
+                    (id < 0 || session.largeBytes > 0)
+                            && i <= Math.min(windowSize, acknowledged - session.acknowledged());
+                    i++) {
                 account(session, session.outcome(session.acknowledged() + i), -1);
             }
             session.outcomes.raiseFloor(
-                    acknowledged, sequence -> changes.deleteOutcome(session.id, sequence));
+                    acknowledged, sequence -> changes.deleteOutcome(id, sequence));
         }
+        changes.putSession(session);
+        return session;
     }
 
     /**
@@ -323,16 +328,37 @@ public final class SessionTable {
         account(session, outcome, 1);
     }
 
+    /** Replaces a recorded outcome in this table, but not in its owner's storage. */
+    public void replaceOutcome(Session session, long sequence, Bytes outcome) {
+        account(session, Objects.requireNonNull(session.outcome(sequence)), -1);
+        session.outcomes.put(sequence, outcome);
+        account(session, outcome, 1);
+    }
+
     private void account(Session session, @Nullable Bytes outcome, int sign) {
-        if (outcome != null) {
+        if (outcome != null && outcome.size() > SMALL_BYTES_MAX) {
+            long bytes = (long) sign * outcome.size();
+            session.largeBytes += bytes;
+            session.largeMillis = sign > 0 ? nowMillis : session.largeMillis;
+            largeCallerBytes += session.id < 0 ? bytes : 0;
+        } else if (session.id < 0 && outcome != null) {
             long bytes = sign * ((long) OUTCOME_OVERHEAD_BYTES + outcome.size());
-            session.keptBytes += bytes;
-            callerBytes += session.id < 0 ? bytes : 0;
+            session.callerBytes += bytes;
+            callerBytes += bytes;
         }
     }
 
     /**
-     * The heap that the outcomes of remote callers take. Internal.
+     * The size of the large outcomes of remote callers. Internal.
+     *
+     * @hidden
+     */
+    public long largeCallerBytes() {
+        return largeCallerBytes;
+    }
+
+    /**
+     * The heap that the small outcomes of remote callers take. Internal.
      *
      * @hidden
      */
@@ -341,15 +367,15 @@ public final class SessionTable {
     }
 
     /**
-     * The ID of the remote callers' session whose outcomes take the most; 0 if callers have no
-     * session. Internal.
+     * The ID of the remote callers' session whose small outcomes take the most; 0 if callers have
+     * no session. Internal.
      *
      * @hidden
      */
     public long largestCallerSession() {
         return byDeadline.stream()
                 .filter(each -> each.id < 0)
-                .max(Comparator.comparingLong(Session::keptBytes))
+                .max(Comparator.comparingLong(each -> each.callerBytes))
                 .map(Session::id)
                 .orElse(0L);
     }

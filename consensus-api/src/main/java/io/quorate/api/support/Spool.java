@@ -199,6 +199,13 @@ public final class Spool extends OutputStream {
         }
 
         @Override
+        public long skip(long count) {
+            long skipped = Math.clamp(count, 0, size - position);
+            position += skipped;
+            return skipped;
+        }
+
+        @Override
         public int available() {
             return (int) Math.min(Integer.MAX_VALUE, size - position);
         }

@@ -147,6 +147,7 @@ public final class Group implements AutoCloseable {
                                         owner,
                                         plan.historyIds)));
         sessions.ifPresent(created -> created.checkCommandsOver(calls));
+        sessions.ifPresent(created -> created.spillResultsTo(spools()));
         database.ifPresent(created -> created.prepare(sessions.orElseThrow(), this::stopFor));
         this.digests = sessions.map(created -> parts.add(newDigests(created, plan.digestInterval)));
         this.scheduled = plan.schedule.map(schedule -> parts.add(newBackup(schedule)));

@@ -7,7 +7,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +25,7 @@ final class Announcements {
     /**
      * @param version that of its state machine; 0 if it declares none
      * @param keyBytes the heap that it can spare for idempotency keys
-     * @param rules those that its build understands
+     * @param knowsOrder whether its build understands ordered calls
      * @param membershipVersion that of the members that it knows
      * @param clientAddress that of its client port, or an empty text; absent if its build does not
      *     know remote callers
@@ -36,7 +35,7 @@ final class Announcements {
     private record Heard(
             int version,
             long keyBytes,
-            CallRules rules,
+            boolean knowsOrder,
             long membershipVersion,
             Optional<String> clientAddress,
             boolean decodes,
@@ -56,7 +55,7 @@ final class Announcements {
     private volatile boolean servesDecoding;
     private volatile long ownUpgrades;
 
-    private volatile CallRules rules = CallRules.PLAIN;
+    private volatile boolean mayOrder;
     private volatile boolean haveCallersBegun;
     private volatile Supplier<String> ownClientAddress = () -> "";
 
@@ -70,8 +69,7 @@ final class Announcements {
     void writeOwn(DataOutputStream out) throws IOException {
         out.writeInt(ownVersion);
         out.writeLong(ownKeyBytes.getAsLong());
-        // Release 0.6.0 takes any number but 0 for the order.
-        out.writeByte(rules.encode());
+        out.writeBoolean(mayOrder);
         out.writeLong(membershipVersion);
         out.writeBoolean(haveCallersBegun);
         byte[] address = ownClientAddress.get().getBytes(StandardCharsets.UTF_8);
@@ -89,22 +87,19 @@ final class Announcements {
         int version = hasVersion ? in.getInt() : 0;
         long keyBytes = hasVersion ? in.getLong() : Long.MAX_VALUE;
         boolean knowsOrder = in.remaining() >= 1 + Long.BYTES;
-        if (knowsOrder) {
-            onBegun(CallRules.decode(in.get()));
+        if (knowsOrder && in.get() != 0) {
+            onOrderBegun();
         }
         long itsMembers = knowsOrder ? in.getLong() : 0;
         Optional<String> address = readCallers(in);
-        // The announcement of release 0.6.0 ends with the address.
-        boolean knowsBounds = address.isPresent() && in.hasRemaining();
-        CallRules older = knowsOrder ? CallRules.ORDERED : CallRules.PLAIN;
-        boolean decodes = knowsBounds && in.get() != 0;
+        boolean decodes = address.isPresent() && in.hasRemaining() && in.get() != 0;
         long upgrades = address.isPresent() && in.remaining() >= Long.BYTES ? in.getLong() : 0;
         heard.put(
                 peer,
                 new Heard(
                         version,
                         keyBytes,
-                        knowsBounds ? CallRules.BOUNDED : older,
+                        knowsOrder,
                         itsMembers,
                         address,
                         decodes,
@@ -128,7 +123,7 @@ final class Announcements {
     /** Records that the group has applied the opening of a remote caller's session. */
     void onCallersBegun() {
         haveCallersBegun = true;
-        onBegun(CallRules.ORDERED);
+        onOrderBegun();
     }
 
     boolean haveCallersBegun() {
@@ -189,23 +184,25 @@ final class Announcements {
         // A replica that lags may not know of a member with an older build.
         if (hasHeardAll
                 && heard.values().stream()
-                        .allMatch(peer -> peer.membershipVersion <= membershipVersion)) {
-            onBegun(
-                    heard.values().stream()
-                            .map(Heard::rules)
-                            .min(Comparator.naturalOrder())
-                            .orElse(CallRules.BOUNDED));
+                        .allMatch(peer ->
+                                peer.knowsOrder && peer.membershipVersion <= membershipVersion)) {
+            mayOrder = true;
         }
     }
 
-    /** Records that some replica has found that all members know these rules. */
-    synchronized void onBegun(CallRules known) {
-        rules = rules.include(known) ? rules : known;
+    /**
+     * Records that another replica, or an earlier boot, has found that all members know the order.
+     */
+    void onOrderBegun() {
+        mayOrder = true;
     }
 
-    /** The rules for new calls. They never go back. */
-    CallRules rules() {
-        return rules;
+    /**
+     * Whether calls may be {@linkplain SessionCommand.Call#isOrdered ordered}. Once true, it stays
+     * so.
+     */
+    boolean mayOrder() {
+        return mayOrder;
     }
 
     /**
@@ -214,10 +211,7 @@ final class Announcements {
      */
     OptionalLong settledSince(NodeId peer) {
         Heard last = heard.get(peer);
-        return last != null
-                        && rules.include(CallRules.ORDERED)
-                        && ownVersion == 0
-                        && last.version == 0
+        return last != null && mayOrder && ownVersion == 0 && last.version == 0
                 ? OptionalLong.of(last.atNanos)
                 : OptionalLong.empty();
     }

@@ -66,7 +66,6 @@ final class CallBatch {
 
     private Bytes encode(long sequence, Submission submission, Route route) {
         SessionCommand.Key key = submission.key();
-        CallRules rules = route.rules();
         Bytes call =
                 new SessionCommand.Call(
                                 view.timestamp().orElse(0),
@@ -77,8 +76,7 @@ final class CallBatch {
                                         ? null
                                         : key.asSent(view.possibleJumpMillis(), route.keysMax()),
                                 submission.command(),
-                                rules.include(CallRules.ORDERED),
-                                rules.include(CallRules.BOUNDED))
+                                route.mayOrder())
                         .encode();
         return ContextCommand.Requiring.wrap(submission.requiredVersion(), call);
     }

@@ -36,10 +36,10 @@ final class CallerAttempts {
     /** An outcome, and the position at which this replica has applied it. */
     record Applied(long position, Outcome outcome) {
 
-        /** Whether the command has not run, and holds up the ordered ones behind it. */
+        /** Whether its caller must send the command again before the ordered ones behind it. */
         boolean isPutOff() {
             return outcome.kind() == Outcome.Kind.OUT_OF_ORDER
-                    || outcome.kind() == Outcome.Kind.DEFERRED;
+                    || outcome.equals(KeptResults.WAITING);
         }
     }
 

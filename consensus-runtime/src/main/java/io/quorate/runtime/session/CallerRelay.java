@@ -149,10 +149,7 @@ public final class CallerRelay {
         Function<Route.View, Bytes> encoder =
                 view ->
                         SessionCommand.Call.acknowledgement(
-                                        view.timestamp().orElseThrow(),
-                                        session,
-                                        sequence,
-                                        isBounded())
+                                        view.timestamp().orElseThrow(), session, sequence)
                                 .encode();
         return whenSupported(false, () -> attempts.send(session, sequence, 0, encoder));
     }
@@ -227,7 +224,7 @@ public final class CallerRelay {
         int awaited = versioning.awaitedBy(call.command(), requiredVersion);
         Supplier<CompletionStage<Applied>> checked =
                 () -> versioning.whenDecodable(call.command(), send);
-        if (replica.isRoomForCallersShort() && order.acknowledgesMore(session, call)) {
+        if (table.isRoomShort() && order.acknowledgesMore(session, call)) {
             sendAcknowledgement(session, call.acknowledged());
         }
         return order.pass(
@@ -251,13 +248,8 @@ public final class CallerRelay {
                         call.acknowledged(),
                         key == null ? null : key.asSent(view.possibleJumpMillis(), route.keysMax()),
                         call.command(),
-                        call.isOrdered(),
-                        isBounded())
+                        call.isOrdered())
                 .encode();
-    }
-
-    private boolean isBounded() {
-        return route.rules().include(CallRules.BOUNDED);
     }
 
     private CompletionStage<Applied> admit(
@@ -272,16 +264,10 @@ public final class CallerRelay {
                 : support.await(isOpening).thenCompose(ok -> send.get());
     }
 
-    /**
-     * Beside a member of release 0.6.0, no call is bounded, and callers that never acknowledge
-     * would fill the heap of every replica.
-     */
+    /** Callers that never acknowledge would otherwise fill the heap with small results. */
     private void closeExcess() {
         long excess = table.excessSession();
-        if (excess != 0
-                && !isBounded()
-                && support.isReady()
-                && isClosingExcess.compareAndSet(false, true)) {
+        if (excess != 0 && support.isReady() && isClosingExcess.compareAndSet(false, true)) {
             sendClose(excess)
                     .whenComplete((closed, failure) -> {
                         isClosingExcess.set(false);
@@ -294,7 +280,7 @@ public final class CallerRelay {
 
     private void limitKeptResults() {
         closeExcess();
-        if (table.isFull() && !isBounded()) {
+        if (table.isFull()) {
             throw new ConsensusError.Overloaded(
                             "the size of the results that clients have not acknowledged",
                             2 * CallerSessions.KEPT_BYTES_MAX)
@@ -316,7 +302,7 @@ public final class CallerRelay {
             throw CallerFailure.unknown(
                     CallerFailure.Code.OUT_OF_ORDER, "the command before this one is missing");
         }
-        if (kind == Outcome.Kind.DEFERRED) {
+        if (outcome.equals(KeptResults.WAITING)) {
             ConsensusError full =
                     new ConsensusError.Overloaded(
                             "the size of the results that clients have not acknowledged",
@@ -331,10 +317,13 @@ public final class CallerRelay {
                     SkippedSteps.SHED,
                     false);
         }
-        if (kind == Outcome.Kind.RETRY || key == null) {
+        if (kind == Outcome.Kind.RETRY) {
+            throw CallerFailure.unknown(CallerFailure.Code.UNAVAILABLE, outcome.detail().toUtf8());
+        }
+        if (key == null) {
             throw CallerFailure.unknown(
                     CallerFailure.Code.UNAVAILABLE,
-                    "the sequence was already acknowledged, or used for another command");
+                    "the sequence was already used for another command");
         }
         ConsensusError error = key.asSent(0, route.keysMax()).errorOf(kind);
         throw new CallerFailure(

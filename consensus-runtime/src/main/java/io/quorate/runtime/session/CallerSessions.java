@@ -11,8 +11,8 @@ import io.quorate.runtime.Invariant;
 final class CallerSessions {
 
     /**
-     * While calls are not bounded: above this, sessions are closed; above twice this, calls are
-     * refused until they are.
+     * The limit of the small results, which {@link KeptResults} leaves on the heap. Above this,
+     * sessions are closed; above twice this, calls are refused until they are.
      */
     static final long KEPT_BYTES_MAX = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 8);
 
@@ -114,10 +114,10 @@ final class CallerSessions {
     }
 
     private void measure() {
-        long kept = sessions.callerBytes();
-        if (isRoomShort != (kept >= KeptResults.SHORT_BYTES)) {
-            isRoomShort = kept >= KeptResults.SHORT_BYTES;
+        if (isRoomShort != (sessions.largeCallerBytes() >= KeptResults.SHORT_BYTES)) {
+            isRoomShort = sessions.largeCallerBytes() >= KeptResults.SHORT_BYTES;
         }
+        long kept = sessions.callerBytes();
         if (kept > KEPT_BYTES_MAX || excessSession != 0) {
             isFull = kept > 2 * KEPT_BYTES_MAX;
             if (kept <= KEPT_BYTES_MAX) {
@@ -133,7 +133,7 @@ final class CallerSessions {
         return excessSession;
     }
 
-    /** Whether further calls would probably be deferred. Any thread may call this. */
+    /** Whether further large results would probably have to wait. Any thread may call this. */
     boolean isRoomShort() {
         return isRoomShort;
     }

@@ -165,8 +165,7 @@ final class ClientSession {
                 Run.of(
                         id,
                         last,
-                        SessionCommand.Call.acknowledgement(confirmedMillis, id, last, false)
-                                .encode()));
+                        SessionCommand.Call.acknowledgement(confirmedMillis, id, last).encode()));
     }
 
     /** Removes a command that has its final outcome. */

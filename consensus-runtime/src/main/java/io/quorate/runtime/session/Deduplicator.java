@@ -3,6 +3,7 @@ package io.quorate.runtime.session;
 import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
+import io.quorate.api.DurableStateMachine;
 import io.quorate.api.StateMachine;
 import io.quorate.api.session.SessionTable;
 import io.quorate.runtime.Invariant;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * Applies session commands, so that each submitted command reaches the application's state once.
  *
  * <p>Invariant: the sessions and idempotency keys depend on the applied commands alone, not on
- * their batching. Only the apply thread changes them.
+ * their batching, except for which large results are {@linkplain KeptResults kept}. Only the apply
+ * thread changes them.
  *
  * <p>A typed state machine in memory receives the {@linkplain SessionCommand.Call calls} of one
  * {@link Run} as one batch. A call with an idempotency key is executed alone, because the next call
@@ -49,15 +50,18 @@ final class Deduplicator {
         default void onFirstRows(long position) {}
     }
 
-    private final StateMachine machine;
     private final SessionRows rows;
     private final Listener listener;
     private final LongConsumer onBlank;
-    private ObjLongConsumer<CallRules> onRules = (rules, position) -> {};
+    private LongConsumer onOrderedCall = position -> {};
     private final SessionTable sessions = new SessionTable(SessionCommand.WINDOW_SIZE);
     private final IdempotencyKeys keys;
     private final CallerSessions callers;
     private final KeptResults kept;
+
+    /** Whether the rows may be part of the digest, so that they must have every result. */
+    private final boolean areRowsCompared;
+
     private final ReplicatedContext context;
 
     /**
@@ -77,19 +81,25 @@ final class Deduplicator {
      *     does not see
      */
     Deduplicator(StateMachine machine, SessionRows rows, Listener listener, LongConsumer onBlank) {
-        this.machine = machine;
+        this.areRowsCompared =
+                machine instanceof DurableStateMachine
+                        && !(machine instanceof AbstractTypedStateMachine<?, ?>);
         this.onBlank = onBlank;
         this.rows = rows;
         this.listener = listener;
-        this.keys = new IdempotencyKeys(rows);
+        this.keys = new IdempotencyKeys(rows, areRowsCompared);
         this.callers = new CallerSessions(sessions, rows);
-        this.kept = new KeptResults(sessions, rows);
+        this.kept = new KeptResults(sessions);
         this.context = new ReplicatedContext(machine, rows, this::timeMillis);
     }
 
-    /** Sets who hears of ordered or bounded calls. Call it before anything is applied. */
-    void setRulesListener(ObjLongConsumer<CallRules> receiver) {
-        onRules = receiver;
+    /** Sets who receives the positions of ordered calls. Call it before anything is applied. */
+    void setOrderListener(LongConsumer receiver) {
+        onOrderedCall = receiver;
+    }
+
+    SpilledResults spilled() {
+        return kept.spilled();
     }
 
     ReplicatedContext context() {
@@ -137,7 +147,10 @@ final class Deduplicator {
     /** Applies decisions, and returns their results, which may be those of a {@link ShortBatch}. */
     List<Bytes> apply(List<Decision> decisions, State state) {
         batchBytesMax = ShortBatch.resultBytesMax();
-        return ShortBatch.inSteps(decisions, batchBytesMax, rest -> applyPrefix(rest, state));
+        List<Bytes> results =
+                ShortBatch.inSteps(decisions, batchBytesMax, rest -> applyPrefix(rest, state));
+        kept.onBatchEnd();
+        return results;
     }
 
     /**
@@ -160,10 +173,10 @@ final class Deduplicator {
         }
         SessionCommand command = SessionCommand.decode(first.command());
         if (command instanceof SessionCommand.Call call) {
-            if (CallRules.of(call) != CallRules.PLAIN) {
-                onRules.accept(CallRules.of(call), first.position());
+            if (call.isOrdered()) {
+                onOrderedCall.accept(first.position());
             }
-            List<Bytes> outcomes = callWithLimit(call, decisions, state);
+            List<Bytes> outcomes = call(call, decisions, state);
             for (int i = 0; i < outcomes.size(); i++) {
                 long position = decisions.get(i).position();
                 if (CallerIds.isSession(call.session())) {
@@ -267,20 +280,6 @@ final class Deduplicator {
         }
     }
 
-    /** As {@link #call}. Only a bounded call limits each result, since release 0.6.0 keeps any. */
-    private List<Bytes> callWithLimit(
-            SessionCommand.Call call, List<Decision> decisions, State state) {
-        if (!(machine instanceof AbstractTypedStateMachine<?, ?> typed)) {
-            return call(call, decisions, state);
-        }
-        typed.setResultsLimited(call.isBounded());
-        try {
-            return call(call, decisions, state);
-        } finally {
-            typed.setResultsLimited(false);
-        }
-    }
-
     /**
      * Applies {@code call}, which is the command of the first decision. The calls in the next
      * decisions are applied with it if they form one {@link Run}.
@@ -297,32 +296,20 @@ final class Deduplicator {
                 decision.position(),
                 call.session());
         advance(call.timeMillis());
-        // A bounded call renews its session only if it runs, or retries would keep results for
-        // ever.
-        SessionTable.Session session =
-                call.isBounded()
-                        ? sessions.acknowledge(call.session(), call.acknowledged(), rows)
-                        : sessions.renew(call.session(), call.acknowledged(), rows);
+        SessionTable.Session session = sessions.renew(call.session(), call.acknowledged(), rows);
         if (session == null) {
             return List.of(Outcome.of(Outcome.Kind.SESSION_EXPIRED).encode());
         }
+        kept.makeRoom(session);
         Bytes known = session.outcome(call.sequence());
         if (known != null) {
-            return List.of(known);
+            return List.of(kept.answer(session, call.sequence(), known));
         }
         if (!sessions.isInWindow(session, call.sequence())) {
             return List.of(Outcome.retry("the command was already acknowledged").encode());
         }
         if (call.isOrdered() && !isNext(call, session)) {
             return List.of(Outcome.of(Outcome.Kind.OUT_OF_ORDER).encode());
-        }
-        long room = ShortBatch.UNLIMITED;
-        if (call.isBounded()) {
-            room = kept.makeRoom(session, call.sequence());
-            if (room <= 0) {
-                return List.of(Outcome.of(Outcome.Kind.DEFERRED).encode());
-            }
-            sessions.renew(call.session(), call.acknowledged(), rows);
         }
         SessionCommand.Key key = call.key();
         List<Bytes> outcomes;
@@ -332,18 +319,18 @@ final class Deduplicator {
         } else if (key == null) {
             outcomes =
                     executeRun(
-                            call,
-                            decisions.subList(0, runLength(call, session, decisions)),
-                            room,
-                            state);
+                            call, decisions.subList(0, runLength(call, session, decisions)), state);
         } else {
             outcomes = List.of(executeOnce(key, SessionCommand.Call.unwrap(decision, key), state));
         }
-        for (int i = 0; i < outcomes.size(); i++) {
-            sessions.addOutcome(call.session(), call.sequence() + i, outcomes.get(i));
-            rows.putOutcome(call.session(), call.sequence() + i, outcomes.get(i));
+        List<Bytes> answers = new ArrayList<>(outcomes.size());
+        for (Bytes outcome : outcomes) {
+            long sequence = call.sequence() + answers.size();
+            Bytes stored = kept.add(session, sequence, outcome);
+            rows.putOutcome(call.session(), sequence, areRowsCompared ? outcome : stored);
+            answers.add(kept.answer(session, sequence, stored));
         }
-        return outcomes;
+        return answers;
     }
 
     private static boolean isNext(SessionCommand.Call call, SessionTable.Session session) {
@@ -370,19 +357,14 @@ final class Deduplicator {
 
     /**
      * Executes the calls of one {@link Run}, which differ only in their sequence numbers and their
-     * commands. It ends before a call that may lack room, which is then judged by itself.
+     * commands. It ends early if their results are large.
      */
-    private List<Bytes> executeRun(
-            SessionCommand.Call first, List<Decision> run, long room, State state) {
+    private List<Bytes> executeRun(SessionCommand.Call first, List<Decision> run, State state) {
         List<Decision> commands = new ArrayList<>(run.size());
         for (Decision decision : run) {
             commands.add(SessionCommand.Call.unwrap(decision, null));
         }
-        long certainRoom =
-                first.isBounded()
-                        ? room - (long) run.size() * KeptResults.OVERHEAD_BYTES_MAX
-                        : room;
-        List<Bytes> outcomes = execute(commands, Math.min(certainRoom, batchBytesMax), state);
+        List<Bytes> outcomes = execute(commands, batchBytesMax, state);
         // Call advance() once for each call that has run; that is already done for the first. Each
         // advance() removes a few expired sessions and idempotency keys, and the resulting state
         // must not depend on batching.

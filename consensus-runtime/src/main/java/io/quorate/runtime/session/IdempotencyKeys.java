@@ -26,7 +26,11 @@ final class IdempotencyKeys {
     /** The keys that a member is taken to have room for until it is heard. */
     private static final int UNHEARD_COUNT = 1_000_000;
 
+    /** A key keeps a result of up to this size whatever the heap holds. */
+    private static final int ALWAYS_KEPT_BYTES = 4 << 10;
+
     private final SessionRows rows;
+    private final boolean areRowsCompared;
     private final KeyHeap heap;
     private KeyIndex byName = new KeyIndex();
     private PriorityQueue<byte[]> byDeadline = new PriorityQueue<>(UsedKey::compare);
@@ -40,7 +44,8 @@ final class IdempotencyKeys {
     /** The limit in the last applied command; after a load, a little more than the loaded keys. */
     private volatile int lastCountMax;
 
-    IdempotencyKeys(SessionRows rows) {
+    IdempotencyKeys(SessionRows rows, boolean areRowsCompared) {
+        this.areRowsCompared = areRowsCompared;
         this.rows = rows;
         this.heap = new KeyHeap(rows.isDurable());
     }
@@ -144,9 +149,23 @@ final class IdempotencyKeys {
         }
         Bytes outcome = execute.get();
         UsedKey used = new UsedKey(key.name(), nowMillis + key.lifetimeMillis(), checksum, outcome);
-        load(used.pack());
-        rows.putKey(used);
+        UsedKey kept =
+                fits(outcome)
+                        ? used
+                        : new UsedKey(
+                                used.name(), used.deadlineMillis(), checksum, KeptResults.ABSENT);
+        load(kept.pack());
+        rows.putKey(areRowsCompared ? used : kept);
         return outcome;
+    }
+
+    /**
+     * The limit of keys follows the size of their results, but a burst is sent before those are
+     * known.
+     */
+    private boolean fits(Bytes outcome) {
+        return outcome.size() <= ALWAYS_KEPT_BYTES
+                || (packedBytes + outcome.size()) / 3 * 2 <= heap.spareBytes();
     }
 
     /**

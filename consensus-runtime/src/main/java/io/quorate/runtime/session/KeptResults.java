@@ -1,16 +1,16 @@
 package io.quorate.runtime.session;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.session.SessionTable;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bounds the results that sessions keep until they are acknowledged. A {@linkplain
- * SessionCommand.Call#isBounded bounded call} runs only while there is room, so the results exceed
- * a limit by at most one of them. Its sender tries it again, and thereby acknowledges the results
- * that have arrived meanwhile. Apply thread only.
+ * Bounds the heap of the large results that sessions keep until they are acknowledged. A result
+ * without room is {@linkplain SpilledResults spilled}, and its sender is told to try again. It
+ * thereby acknowledges the results that have arrived meanwhile, and gets this one once there is
+ * room. So the room also bounds the results on their way to a sender. Apply thread only.
  *
- * <p>Invariant: the room depends on the applied commands alone. So these numbers are part of the
- * log's format, and other numbers need another kind of call.
+ * <p>Invariant: nothing here decides whether a command runs. The size of a result may differ
+ * between replicas, as with the text of an exception, or a codec that an upgrade has changed.
  */
 final class KeptResults {
 
@@ -23,69 +23,104 @@ final class KeptResults {
     static final long SHORT_BYTES = CALLERS_BYTES_MAX / 4 * 3;
 
     /**
-     * Once room is short, a caller's session loses its results if it has run no command for this
-     * long. That outlasts a change of the leader, and lets the others go on within their timeout.
+     * Once room is short, the results of a caller who has had no new one for this long make way.
      */
-    static final long ABANDONED_MILLIS = 5_000;
+    static final long STALE_MILLIS = 2_000;
 
-    /** The most that keeping a result adds to its size. */
-    static final int OVERHEAD_BYTES_MAX =
-            SessionTable.OUTCOME_OVERHEAD_BYTES + SessionCommand.MARK.size() + 1;
+    /** The answer while a spilled result waits for room. */
+    static final Outcome WAITING =
+            Outcome.retry("the command has run, and its result waits for earlier ones to be read");
+
+    /** Stands for a spilled result in its session, and is the answer where the result is gone. */
+    static final Bytes ABSENT =
+            Outcome.retry("the command has run, but this replica had no room for its result")
+                    .encode();
 
     private final SessionTable sessions;
-    private final SessionRows rows;
+    private final SpilledResults spilled = new SpilledResults();
 
-    /** No results are abandoned before this time. It only saves searches. */
+    /** No results are stale before this time. It only saves searches. */
     private long searchMillis;
 
-    KeptResults(SessionTable sessions, SessionRows rows) {
+    KeptResults(SessionTable sessions) {
         this.sessions = sessions;
-        this.rows = rows;
+    }
+
+    SpilledResults spilled() {
+        return spilled;
     }
 
     void onLoaded() {
         searchMillis = 0;
+        spilled.clear();
     }
 
-    /**
-     * Returns the size of the results that a call and the next ones of its run may add before this
-     * must be asked again. The call may run only if that is positive.
-     */
-    long makeRoom(SessionTable.Session session, long sequence) {
-        if (!CallerIds.isSession(session.id())) {
-            return ownRoom(session, sequence);
-        }
-        if ((sessions.callerBytes() >= SHORT_BYTES || ownRoom(session, sequence) <= 0)
+    /** Makes way for the results of a call. */
+    void makeRoom(SessionTable.Session session) {
+        if (CallerIds.isSession(session.id())
+                && (sessions.largeCallerBytes() >= SHORT_BYTES
+                        || session.largeBytes() >= SESSION_BYTES_MAX)
                 && sessions.nowMillis() >= searchMillis) {
-            dropAbandoned();
+            spillStale();
         }
-        long limit = sessions.callerBytes() < SHORT_BYTES ? SHORT_BYTES : CALLERS_BYTES_MAX;
-        return sessions.isInWindow(session, sequence)
-                ? Math.min(ownRoom(session, sequence), limit - sessions.callerBytes())
-                : 0;
     }
 
-    private static long ownRoom(SessionTable.Session session, long sequence) {
-        long own = SESSION_BYTES_MAX - session.keptBytes();
-        // The results of later calls cannot be acknowledged before this call has run.
-        return sequence == session.acknowledged() + 1 ? Math.max(1, own) : own;
+    /** Adds a new outcome to its session, and returns what stands there. */
+    Bytes add(SessionTable.Session session, long sequence, Bytes outcome) {
+        Bytes kept = outcome;
+        if (outcome.size() > SessionTable.SMALL_BYTES_MAX && !hasRoom(session, sequence)) {
+            spilled.put(session.id(), sequence, outcome);
+            kept = ABSENT;
+        }
+        sessions.addOutcome(session.id(), sequence, kept);
+        return kept;
     }
 
-    /** Acknowledges results in their callers' place. The sessions stay, so nothing runs twice. */
-    private void dropAbandoned() {
-        searchMillis = sessions.nowMillis() + ABANDONED_MILLIS;
+    /** The answer to a call whose session has this outcome. */
+    Bytes answer(SessionTable.Session session, long sequence, Bytes kept) {
+        if (!kept.equals(ABSENT) || !spilled.contains(session.id(), sequence)) {
+            return kept;
+        }
+        if (!hasRoom(session, sequence)) {
+            return WAITING.encode();
+        }
+        Bytes outcome = spilled.take(session.id(), sequence).orElse(ABSENT);
+        sessions.replaceOutcome(session, sequence, outcome);
+        return outcome;
+    }
+
+    private boolean hasRoom(SessionTable.Session session, long sequence) {
+        // The results of later calls cannot be acknowledged before the oldest one is.
+        return (session.largeBytes() < SESSION_BYTES_MAX || sequence == session.acknowledged() + 1)
+                && (!CallerIds.isSession(session.id())
+                        || sessions.largeCallerBytes() < CALLERS_BYTES_MAX);
+    }
+
+    private void spillStale() {
+        searchMillis = sessions.nowMillis() + STALE_MILLIS;
         for (SessionTable.Session session : sessions.sessions()) {
-            if (!CallerIds.isSession(session.id()) || session.keptBytes() == 0) {
+            if (!CallerIds.isSession(session.id()) || session.largeBytes() == 0) {
                 continue;
             }
-            long abandonedMillis = session.lastMillis() + ABANDONED_MILLIS;
-            if (abandonedMillis > sessions.nowMillis()) {
-                searchMillis = Math.min(searchMillis, abandonedMillis);
-            } else {
-                AtomicLong last = new AtomicLong();
-                session.forEachOutcome((outcome, sequence) -> last.set(sequence));
-                sessions.acknowledge(session.id(), last.get(), rows);
+            long staleMillis = session.largeMillis() + STALE_MILLIS;
+            if (staleMillis > sessions.nowMillis()) {
+                searchMillis = Math.min(searchMillis, staleMillis);
+                continue;
             }
+            session.forEachOutcome((outcome, sequence) -> {
+                if (outcome.size() > SessionTable.SMALL_BYTES_MAX) {
+                    spilled.put(session.id(), sequence, outcome);
+                    sessions.replaceOutcome(session, sequence, ABSENT);
+                }
+            });
         }
+    }
+
+    /** Frees the spilled results that are acknowledged, or whose sessions have ended. */
+    void onBatchEnd() {
+        spilled.dropUpTo(id -> {
+            SessionTable.Session session = sessions.get(id);
+            return session == null ? Long.MAX_VALUE : session.acknowledged();
+        });
     }
 }

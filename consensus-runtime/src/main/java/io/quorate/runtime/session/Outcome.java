@@ -34,10 +34,7 @@ record Outcome(Kind kind, Bytes detail) {
         /**
          * The command has followed a flood of failing ones, and has not run. This outcome is final.
          */
-        SHED,
-
-        /** A bounded call has not run, since too many results are {@linkplain KeptResults kept}. */
-        DEFERRED
+        SHED
     }
 
     private static final List<Kind> KINDS = List.of(Kind.values());

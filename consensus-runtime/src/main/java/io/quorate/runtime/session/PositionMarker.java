@@ -22,7 +22,6 @@ final class PositionMarker {
     private static final int FIRST_ORDERED_KEYS = (1 << 30) + (9 << 16);
 
     private static final int FIRST_CALLER_KEYS = (1 << 30) + (12 << 16);
-    private static final int FIRST_BOUNDED_KEYS = (1 << 30) + (16 << 16);
 
     private final Storage storage;
     private final int key;
@@ -60,11 +59,6 @@ final class PositionMarker {
     /** The marker for the first ordered call, which proves that all members understand those. */
     static PositionMarker firstOrderedCall(EngineContext context) {
         return new PositionMarker(context.storage(), FIRST_ORDERED_KEYS + context.group());
-    }
-
-    /** As {@link #firstOrderedCall}, for the first bounded call. */
-    static PositionMarker firstBoundedCall(EngineContext context) {
-        return new PositionMarker(context.storage(), FIRST_BOUNDED_KEYS + context.group());
     }
 
     /** As {@link #firstOrderedCall}, for the first session of a remote caller. */

@@ -26,6 +26,7 @@ import io.quorate.api.Transport;
 import io.quorate.api.TransportLimits;
 import io.quorate.api.session.ClockReadings;
 import io.quorate.api.support.Recipient;
+import io.quorate.api.support.SpoolFolder;
 import io.quorate.runtime.admission.AdmissionQueue;
 import io.quorate.runtime.admission.PendingLimit;
 import io.quorate.runtime.admission.SendWindow;
@@ -181,7 +182,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         firstBlank::isSet,
                         deduplicator.keys().heap()::isUsed);
         clocks.announcements().setUpgrades(deduplicator.context().upgrades().id());
-        rememberRules();
+        rememberOrder();
         listenToCallers();
         StateMachine withSessions =
                 code.get(() -> wrap(state, rows, deduplicator, marker::set, owner));
@@ -219,6 +220,15 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                     + " A state that survives restarts must be a DurableStateMachine")
                     .asException();
         }
+    }
+
+    /**
+     * Sets where large results wait that the heap has no room for. Internal.
+     *
+     * @hidden
+     */
+    public void spillResultsTo(SpoolFolder folder) {
+        deduplicator.spilled().setFolder(folder);
     }
 
     private void discardBatch() {
@@ -259,18 +269,15 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         return isShedding ? SkippedSteps.SHED : suspension;
     }
 
-    /** The rules of calls stay, also if a member is down when this replica starts. */
-    private void rememberRules() {
-        Announcements announcements = clocks.announcements();
-        PositionMarker ordered = PositionMarker.firstOrderedCall(context);
-        PositionMarker bounded = PositionMarker.firstBoundedCall(context);
-        announcements.onBegun(ordered.isSet() ? CallRules.ORDERED : CallRules.PLAIN);
-        announcements.onBegun(bounded.isSet() ? CallRules.BOUNDED : CallRules.PLAIN);
-        deduplicator.setRulesListener((rules, position) -> {
-            (rules == CallRules.BOUNDED ? bounded : ordered).set(position);
-            if (!announcements.rules().include(rules)) {
-                announcements.onBegun(rules);
-            }
+    /** Once calls are ordered they stay so, also if a member is down when this replica starts. */
+    private void rememberOrder() {
+        PositionMarker first = PositionMarker.firstOrderedCall(context);
+        if (first.isSet()) {
+            clocks.announcements().onOrderBegun();
+        }
+        deduplicator.setOrderListener(position -> {
+            first.set(position);
+            clocks.announcements().onOrderBegun();
         });
     }
 
@@ -564,18 +571,12 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                                 parts.engine,
                                 context.limits(),
                                 new PendingLimit(context.limits(), parts.memory),
-                                new ResultGate(this::isRoomForCallersShort, lanes),
+                                new ResultGate(deduplicator.callers()::isRoomShort, lanes),
                                 lanes::nanoTime,
                                 (applied, failed) -> failed == null && !applied.isPutOff()),
                         context.limits());
         callers = relay;
         return relay;
-    }
-
-    /** Calls that are not bounded neither wait for room nor drop abandoned results. */
-    boolean isRoomForCallersShort() {
-        return deduplicator.callers().isRoomShort()
-                && clocks.announcements().rules().include(CallRules.BOUNDED);
     }
 
     private void withAttempts(Consumer<CallerAttempts> action) {
@@ -790,6 +791,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         deduplicator.keys().heap().detach();
         deduplicator.context().feed().close();
         undo.ifPresent(Undo::close);
+        deduplicator.spilled().clear();
         lanes.close();
     }
 
@@ -799,7 +801,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
      * @hidden
      */
     public boolean keepsOrder() {
-        return clocks.announcements().rules().include(CallRules.ORDERED);
+        return clocks.announcements().mayOrder();
     }
 
     /**

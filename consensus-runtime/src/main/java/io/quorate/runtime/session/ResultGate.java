@@ -8,11 +8,11 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Keeps the commands of remote callers in their queue while the room for {@link KeptResults} is
- * short. There they can be refused for good, and count as an overload; once deferred, they cannot.
+ * short. There they can be refused for good, and count as an overload; once sent, they cannot.
  */
 final class ResultGate implements AdmissionQueue.Gate {
 
-    /** A command passes this often anyway, since only commands acknowledge and drop results. */
+    /** A command passes this often anyway, since only commands make stale results give way. */
     private static final long TRICKLE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);

@@ -87,9 +87,9 @@ final class Route {
         return fresh;
     }
 
-    /** See {@link Announcements#rules}. */
-    CallRules rules() {
-        return clocks.announcements().rules();
+    /** See {@link Announcements#mayOrder}. */
+    boolean mayOrder() {
+        return clocks.announcements().mayOrder();
     }
 
     /** The limit of idempotency keys for a command that is sent now. */

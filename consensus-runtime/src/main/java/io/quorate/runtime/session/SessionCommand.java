@@ -36,9 +36,6 @@ sealed interface SessionCommand {
     byte OPEN_FOR_CALLER = 10;
     byte CLOSE_FOR_CALLER = 11;
 
-    /** Is added to any of the four kinds of calls. */
-    byte BOUNDED = 32;
-
     Bytes encode();
 
     /** A command without effect. */
@@ -87,7 +84,6 @@ sealed interface SessionCommand {
      * @param sequence its number in the session, from 1 up; the same in each retry
      * @param acknowledged the commands up to this number will not be sent again
      * @param isOrdered whether it runs only if the command before it has run, or is acknowledged
-     * @param isBounded whether it runs only if there is room among the {@link KeptResults}
      */
     record Call(
             long timeMillis,
@@ -96,11 +92,10 @@ sealed interface SessionCommand {
             long acknowledged,
             @Nullable Key key,
             Bytes command,
-            boolean isOrdered,
-            boolean isBounded)
+            boolean isOrdered)
             implements SessionCommand {
 
-        /** A call without order or bound, which every release applies. */
+        /** A call without order, which every release applies. */
         public Call(
                 long timeMillis,
                 long session,
@@ -108,20 +103,19 @@ sealed interface SessionCommand {
                 long acknowledged,
                 @Nullable Key key,
                 Bytes command) {
-            this(timeMillis, session, sequence, acknowledged, key, command, false, false);
+            this(timeMillis, session, sequence, acknowledged, key, command, false);
         }
 
         /** A call without effect, which lets the group forget the results up to its number. */
-        static Call acknowledgement(
-                long timeMillis, long session, long sequence, boolean isBounded) {
-            return new Call(
-                    timeMillis, session, sequence, sequence, null, Bytes.EMPTY, false, isBounded);
+        static Call acknowledgement(long timeMillis, long session, long sequence) {
+            return new Call(timeMillis, session, sequence, sequence, null, Bytes.EMPTY);
         }
 
         private byte kind() {
-            int ordered = key == null ? ORDERED_CALL : ORDERED_KEYED_CALL;
-            int unordered = key == null ? CALL : KEYED_CALL;
-            return (byte) ((isOrdered ? ordered : unordered) + (isBounded ? BOUNDED : 0));
+            if (isOrdered) {
+                return key == null ? ORDERED_CALL : ORDERED_KEYED_CALL;
+            }
+            return key == null ? CALL : KEYED_CALL;
         }
 
         /** The bytes that the encoding adds to the application's command. */
@@ -143,14 +137,14 @@ sealed interface SessionCommand {
         }
 
         /**
-         * Whether {@code next} belongs to the same {@link Run} as this call, which has no key. It
-         * must be a call of the same kind, with the same time, session and acknowledged number, and
-         * with a sequence number that is higher by {@code distance}.
+         * Whether {@code next} belongs to the same {@link Run} as this call. It must be a call
+         * without a key, with the same time, session and acknowledged number, and with a sequence
+         * number that is higher by {@code distance}.
          */
         boolean isContinuedBy(Bytes next, int distance) {
             return next.size() >= overhead(null)
                     && isMarked(next)
-                    && next.get(Long.BYTES) == kind()
+                    && next.get(Long.BYTES) == (isOrdered ? ORDERED_CALL : CALL)
                     && number(next, 0) == timeMillis
                     && number(next, 1) == session
                     && number(next, 2) == sequence + distance
@@ -246,13 +240,9 @@ sealed interface SessionCommand {
             case CLOSE_FOR_CALLER ->
                     new CloseForCaller(
                             number(requireSize(command, MARK.size() + 1 + Long.BYTES), 0));
-            case CALL, KEYED_CALL, ORDERED_CALL, ORDERED_KEYED_CALL ->
-                    decodeCall(command, kind, false);
-            case BOUNDED + CALL,
-                    BOUNDED + KEYED_CALL,
-                    BOUNDED + ORDERED_CALL,
-                    BOUNDED + ORDERED_KEYED_CALL ->
-                    decodeCall(command, kind - BOUNDED, true);
+            case CALL, KEYED_CALL -> decodeCall(command, kind == KEYED_CALL, false);
+            case ORDERED_CALL, ORDERED_KEYED_CALL ->
+                    decodeCall(command, kind == ORDERED_KEYED_CALL, true);
             default ->
                     throw new IllegalArgumentException(
                             "a session command of kind "
@@ -280,9 +270,9 @@ sealed interface SessionCommand {
         return command.getLong(Long.BYTES + 1 + index * Long.BYTES);
     }
 
-    private static Call decodeCall(Bytes command, int kind, boolean isBounded) {
+    private static Call decodeCall(Bytes command, boolean hasKey, boolean isOrdered) {
         requireSize(command, Call.overhead(null));
-        Key key = kind == KEYED_CALL || kind == ORDERED_KEYED_CALL ? readKey(command) : null;
+        Key key = hasKey ? readKey(command) : null;
         return new Call(
                 number(command, 0),
                 number(command, 1),
@@ -290,8 +280,7 @@ sealed interface SessionCommand {
                 acknowledgedBy(command),
                 key,
                 command.slice(Call.overhead(key), command.size()),
-                kind == ORDERED_CALL || kind == ORDERED_KEYED_CALL,
-                isBounded);
+                isOrdered);
     }
 
     /**

@@ -439,7 +439,7 @@ final class Submitter {
                     lastRefusal = outcome.detail().toUtf8();
                     open.retry(sequence, view.atNanos());
                 }
-                case OUT_OF_ORDER, DEFERRED -> open.retryUpTo(sequence, view.atNanos());
+                case OUT_OF_ORDER -> open.retryUpTo(sequence, view.atNanos());
                 case SESSION_EXPIRED -> {
                     endSession(
                             "this replica's session has expired, since the group's time jumped",

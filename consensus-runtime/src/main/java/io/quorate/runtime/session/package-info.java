@@ -11,7 +11,8 @@
  *   <li>Applying: {@code Deduplicator} lets each {@code SessionCommand} take effect once, and
  *       {@code IdempotencyKeys} remembers the callers' own keys. {@code MemorySessions} and {@code
  *       DurableSessions} store both with the state, as {@code SessionRows}. {@code KeptResults}
- *       bounds the results that sessions keep, once the {@code CallRules} allow it.
+ *       bounds the results that sessions keep, and the excess waits among the {@code
+ *       SpilledResults}.
  *   <li>Failures: {@link Undo} takes back a {@link Step} that has failed. Once the package {@code
  *       verdict} has made it a {@link RejectedCommand}, {@code SkippedSteps} keeps it from the
  *       state machine.

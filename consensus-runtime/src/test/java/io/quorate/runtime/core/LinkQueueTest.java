@@ -32,7 +32,8 @@ class LinkQueueTest {
             while (queue.hasRoom()) {
                 long bytes = Math.min(1 << 20, queue.messageBytesMax());
                 queue.onSent(++sequence, bytes, now, roundTripTicks + (int) queueTicks());
-                busyUntil = Math.max(busyUntil, (double) now) + (double) bytes / bytesPerTick;
+                busyUntil =
+                        Math.max(busyUntil, (double) now) + (double) bytes / (double) bytesPerTick;
                 replies.addLast(new Reply(sequence, busyUntil + roundTripTicks, bytes));
             }
         }

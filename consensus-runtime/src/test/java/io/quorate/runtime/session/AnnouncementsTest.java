@@ -56,32 +56,12 @@ class AnnouncementsTest {
         heard.expect(Membership.initial(Member.voters("n1", "n2", "n3")));
 
         heard.read(NodeId.of(2), ByteBuffer.allocate(BYTES));
-        assertThat(heard.rules()).isEqualTo(CallRules.PLAIN);
+        assertThat(heard.mayOrder()).isFalse();
         heard.read(NodeId.of(3), ByteBuffer.allocate(BYTES_OF_0_4_0));
-        assertThat(heard.rules()).isEqualTo(CallRules.PLAIN);
+        assertThat(heard.mayOrder()).isFalse();
         heard.read(NodeId.of(3), ByteBuffer.allocate(BYTES).putLong(BYTES - Long.BYTES, 7));
-        assertThat(heard.rules()).as("while a peer knows later members").isEqualTo(CallRules.PLAIN);
+        assertThat(heard.mayOrder()).as("while a peer knows later members").isFalse();
         heard.read(NodeId.of(3), ByteBuffer.allocate(BYTES));
-        assertThat(heard.rules()).isEqualTo(CallRules.ORDERED);
-    }
-
-    @Test
-    void callsAreBoundedOnlyOnceNoMemberRunsRelease060() {
-        Bytes current =
-                Fields.write(new Announcements(NodeId.of(2), 0, () -> 0, () -> 0)::writeOwn);
-        Bytes ofRelease060 = current.slice(0, current.size() - 1);
-        Announcements heard = new Announcements(NodeId.of(1), 0, () -> 0, () -> 0);
-        heard.expect(Membership.initial(Member.voters("n1", "n2", "n3")));
-
-        heard.read(NodeId.of(2), current.asByteBuffer());
-        assertThat(heard.rules()).as("while a member is not heard").isEqualTo(CallRules.PLAIN);
-        heard.read(NodeId.of(3), ofRelease060.asByteBuffer());
-        assertThat(heard.rules()).isEqualTo(CallRules.ORDERED);
-        heard.read(NodeId.of(3), current.asByteBuffer());
-        assertThat(heard.rules()).isEqualTo(CallRules.BOUNDED);
-
-        Announcements restarted = new Announcements(NodeId.of(2), 0, () -> 0, () -> 0);
-        restarted.read(NodeId.of(1), Fields.write(heard::writeOwn).asByteBuffer());
-        assertThat(restarted.rules()).as("by a peer's word").isEqualTo(CallRules.BOUNDED);
+        assertThat(heard.mayOrder()).isTrue();
     }
 }

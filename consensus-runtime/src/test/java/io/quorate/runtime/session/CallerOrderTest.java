@@ -57,12 +57,12 @@ class CallerOrderTest {
     }
 
     @Test
-    void whatWaitsBehindADeferredCommandIsRefusedAtItsTurn() {
+    void whatWaitsBehindASpilledResultIsRefusedAtItsTurn() {
         CompletableFuture<Applied> first = pass(1, 0);
         pass(2, 0);
         order.check(SESSION, call(2, 0));
 
-        first.complete(new Applied(1, Outcome.of(Outcome.Kind.DEFERRED)));
+        first.complete(new Applied(1, KeptResults.WAITING));
 
         assertRefusedForGood(() -> order.check(SESSION, call(2, 0)));
         order.check(SESSION, call(2, 1));

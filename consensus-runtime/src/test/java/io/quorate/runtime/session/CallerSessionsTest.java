@@ -29,8 +29,8 @@ class CallerSessionsTest {
         long modest = open("alice", 10_000);
         long greedy = open("bob", 60_000);
 
-        table.addOutcome(modest, 1, Bytes.wrap(new byte[1_000]));
-        table.addOutcome(greedy, 1, Bytes.wrap(new byte[10_000]));
+        table.addOutcome(modest, 1, Bytes.wrap(new byte[10]));
+        table.addOutcome(greedy, 1, Bytes.wrap(new byte[100]));
 
         assertThat(table.largestCallerSession()).isEqualTo(greedy);
     }

@@ -121,7 +121,8 @@ class DeduplicatorTest {
 
     private Outcome call(long time, long sequence, SessionCommand.Key key, Bytes command) {
         return apply(
-                new SessionCommand.Call(time, 1, sequence, sequence - 1, key, command).encode());
+                new SessionCommand.Call(time, 1, sequence, sequence - 1, key, command, false)
+                        .encode());
     }
 
     private byte[] snapshot() throws IOException {
@@ -142,8 +143,7 @@ class DeduplicatorTest {
 
     private Kind ordered(long sequence, long acknowledged) {
         return apply(
-                        new SessionCommand.Call(
-                                        1_000, 1, sequence, acknowledged, null, PAY, true, false)
+                        new SessionCommand.Call(1_000, 1, sequence, acknowledged, null, PAY, true)
                                 .encode())
                 .kind();
     }
@@ -217,7 +217,7 @@ class DeduplicatorTest {
                                 new Decision(
                                         1 + i,
                                         1,
-                                        new SessionCommand.Call(1_000, 1, i, 0, null, PAY)
+                                        new SessionCommand.Call(1_000, 1, i, 0, null, PAY, false)
                                                 .encode()))
                         .toList());
 
@@ -309,7 +309,7 @@ class DeduplicatorTest {
 
         assertThat(new SessionCommand.Open(1_000, 1).encode().toHex())
                 .isEqualTo(mark + "01" + time + one);
-        assertThat(new SessionCommand.Call(1_000, 1, 1, 0, KEY, PAY).encode().toHex())
+        assertThat(new SessionCommand.Call(1_000, 1, 1, 0, KEY, PAY, false).encode().toHex())
                 .isEqualTo(
                         mark
                                 + "03"

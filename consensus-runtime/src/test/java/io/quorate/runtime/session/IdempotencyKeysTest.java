@@ -21,7 +21,7 @@ class IdempotencyKeysTest {
 
     private static final int KEYS_MAX = 400;
 
-    private final IdempotencyKeys keys = new IdempotencyKeys(new SessionRows(false));
+    private final IdempotencyKeys keys = new IdempotencyKeys(new SessionRows(false), false);
 
     /** Replicas of all releases must keep and refuse the same keys. */
     @Test
@@ -118,7 +118,7 @@ class IdempotencyKeysTest {
     @Test
     void theGroupsOfAProcessShareOnePartOfItsHeap() {
         long alone = keys.heap().spareBytes();
-        IdempotencyKeys others = new IdempotencyKeys(new SessionRows(false));
+        IdempotencyKeys others = new IdempotencyKeys(new SessionRows(false), false);
 
         others.load(new UsedKey(Bytes.utf8("k"), 1, 0, Bytes.wrap(new byte[1 << 20])).pack());
         assertThat(others.heap().spareBytes()).isEqualTo(alone);
@@ -131,7 +131,7 @@ class IdempotencyKeysTest {
     @Test
     void keysOnDiskAlsoCountAsTheRowsThatAStartLoads() {
         long alone = keys.heap().spareBytes();
-        IdempotencyKeys onDisk = new IdempotencyKeys(new SessionRows(true));
+        IdempotencyKeys onDisk = new IdempotencyKeys(new SessionRows(true), false);
         assertThat(onDisk.heap().spareBytes()).isEqualTo(alone / 3);
 
         onDisk.load(new UsedKey(Bytes.utf8("k"), 1, 0, Bytes.wrap(new byte[1 << 20])).pack());

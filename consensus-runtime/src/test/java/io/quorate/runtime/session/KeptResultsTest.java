@@ -5,20 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Codec;
 import io.quorate.api.Decision;
-import io.quorate.api.EncodedResult;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TypedStateMachine;
+import io.quorate.api.support.SpoolFolder;
 import io.quorate.runtime.host.apply.Holding;
 import io.quorate.runtime.session.Outcome.Kind;
 import io.quorate.runtime.support.ShortBatch;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeptResultsTest {
 
     private static final int MIB = 1 << 20;
-    private static final Bytes ZEROS = Bytes.wrap(new byte[33 * MIB]);
+    private static final Bytes DATA = randomBytes(10 * MIB);
     private static final long START = 1_000;
 
     /** A command is the size of its result. */
@@ -38,7 +44,7 @@ class KeptResultsTest {
         @Override
         protected Bytes execute(Long size) {
             executed++;
-            return ZEROS.slice(0, size.intValue());
+            return DATA.slice(0, size.intValue());
         }
 
         @Override
@@ -62,7 +68,7 @@ class KeptResultsTest {
             executed += decisions.size();
             position = decisions.getLast().position();
             return decisions.stream()
-                    .map(each -> ZEROS.slice(0, Codec.LONG.decode(each.command()).intValue()))
+                    .map(each -> DATA.slice(0, Codec.LONG.decode(each.command()).intValue()))
                     .toList();
         }
 
@@ -83,6 +89,12 @@ class KeptResultsTest {
     private int executed;
     private long position;
     private StateMachine machine = ReplicaSessions.withSessions(new Plain());
+
+    private static Bytes randomBytes(int size) {
+        byte[] bytes = new byte[size];
+        new Random(1).nextBytes(bytes);
+        return Bytes.wrap(bytes);
+    }
 
     private void use(boolean isTyped) {
         machine = ReplicaSessions.withSessions(isTyped ? new Typed() : new Plain());
@@ -113,111 +125,103 @@ class KeptResultsTest {
                                 sequence,
                                 acknowledged,
                                 null,
-                                Codec.LONG.encode(size),
-                                false,
-                                true)
+                                Codec.LONG.encode(size))
                         .encode());
     }
 
-    private Kind apply(Decision decision) {
-        return kindsOf(machine.apply(List.of(decision))).getFirst();
+    private Outcome outcomeOf(Decision decision) {
+        return Outcome.decode(machine.apply(List.of(decision)).getFirst());
     }
 
-    private static List<Kind> kindsOf(List<Bytes> outcomes) {
-        return outcomes.stream().map(outcome -> Outcome.decode(outcome).kind()).toList();
+    private void assertResult(Decision decision, int size) {
+        assertThat(outcomeOf(decision).detail().equals(DATA.slice(0, size)))
+                .as("a result of %d bytes", size)
+                .isTrue();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aBurstRunsUntilItsSessionIsFullAndGoesOnOnceThatIsAcknowledged(boolean isTyped) {
-        use(isTyped);
+    @Test
+    void aBurstRunsWholeAndItsResultsComeAsTheyAreAcknowledged() {
         long session = openForReplica();
         List<Decision> burst = new ArrayList<>();
-        for (int sequence = 1; sequence <= 300; sequence++) {
-            burst.add(call(START, session, sequence, 0, MIB));
+        for (int sequence = 1; sequence <= 40; sequence++) {
+            burst.add(call(START, session, sequence, 0, MIB + sequence));
         }
 
-        List<Kind> kinds = kindsOf(machine.apply(burst));
+        List<Outcome> outcomes = machine.apply(burst).stream().map(Outcome::decode).toList();
 
-        assertThat(kinds.subList(0, 16)).containsOnly(Kind.APPLIED);
-        assertThat(kinds.subList(16, 300)).containsOnly(Kind.DEFERRED);
-        assertThat(apply(call(START, session, 16, 0, MIB))).as("a retry").isEqualTo(Kind.APPLIED);
-        assertThat(executed).isEqualTo(16);
-        assertThat(apply(call(START, session, 17, 1, MIB))).isEqualTo(Kind.APPLIED);
-    }
-
-    @Test
-    void theCallsOfRelease060AreNeverDeferred() {
-        long session = openForReplica();
-        for (int sequence = 1; sequence <= 10; sequence++) {
-            Bytes command = Codec.LONG.encode(10L * MIB);
-            assertThat(
-                            apply(
-                                    next(
-                                            new SessionCommand.Call(
-                                                            START, session, sequence, 0, null,
-                                                            command)
-                                                    .encode())))
-                    .isEqualTo(Kind.APPLIED);
+        assertThat(outcomes.subList(0, 16)).allMatch(outcome -> outcome.kind() == Kind.APPLIED);
+        assertThat(outcomes.subList(16, 40)).allMatch(KeptResults.WAITING::equals);
+        assertThat(outcomeOf(call(START, session, 17, 0, MIB + 17))).isEqualTo(KeptResults.WAITING);
+        for (int sequence = 17; sequence <= 40; sequence++) {
+            assertResult(
+                    call(START, session, sequence, sequence - 10, MIB + sequence), MIB + sequence);
         }
+        assertResult(call(START, session, 40, 30, MIB + 40), MIB + 40);
+        assertThat(executed).isEqualTo(40);
     }
 
     @Test
-    void onlyABoundedCallLosesAResultThatIsTooLarge() {
-        use(true);
-        long session = openForReplica();
-        Decision bounded = call(START, session, 1, 0, ZEROS.size());
-        Decision ofRelease060 =
-                next(
-                        new SessionCommand.Call(
-                                        START,
-                                        session,
-                                        2,
-                                        1,
-                                        null,
-                                        Codec.LONG.encode((long) ZEROS.size()))
-                                .encode());
-
-        assertThat(machine.apply(List.of(bounded, ofRelease060)))
-                .extracting(result -> EncodedResult.parse(result).kind())
-                .containsExactly(EncodedResult.Kind.LOST, EncodedResult.Kind.VALUE);
-    }
-
-    @Test
-    void theOldestCallRunsAlthoughLaterOnesHaveFilledTheSession() {
+    void theOldestResultComesAlthoughLaterOnesHaveFilledTheSession() {
         long session = openForCaller();
-        apply(call(START, session, 3, 0, 10 * MIB));
-        apply(call(START, session, 4, 0, 10 * MIB));
+        assertResult(call(START, session, 3, 0, 10 * MIB), 10 * MIB);
+        assertResult(call(START, session, 4, 0, 10 * MIB), 10 * MIB);
 
-        assertThat(apply(call(START, session, 2, 0, 1))).isEqualTo(Kind.DEFERRED);
-        assertThat(apply(call(START, session, 1, 0, 1))).isEqualTo(Kind.APPLIED);
+        assertThat(outcomeOf(call(START, session, 2, 0, MIB))).isEqualTo(KeptResults.WAITING);
+        assertResult(call(START, session, 1, 0, MIB), MIB);
     }
 
     @Test
-    void callersWaitForAbandonedResultsButNoReplicaDoesAndNoSessionEnds() {
+    void staleResultsMakeWayForOtherCallersAndAreNotLost() {
         long own = openForReplica();
-        List<Long> gone =
+        List<Long> slow =
                 List.of(openForCaller(), openForCaller(), openForCaller(), openForCaller());
         long live = openForCaller();
-        gone.forEach(session -> apply(call(START, session, 1, 0, 10 * MIB)));
-        long late = START + KeptResults.ABANDONED_MILLIS;
+        slow.forEach(session -> assertResult(call(START, session, 1, 0, 10 * MIB), 10 * MIB));
+        long late = START + KeptResults.STALE_MILLIS;
 
-        assertThat(apply(call(START, own, 1, 0, MIB))).isEqualTo(Kind.APPLIED);
-        assertThat(apply(call(late - 1, live, 1, 0, 1))).isEqualTo(Kind.DEFERRED);
-        for (long session : gone) {
-            assertThat(apply(call(late - 1, session, 2, 0, 1)))
-                    .as("which keeps nothing alive")
-                    .isEqualTo(Kind.DEFERRED);
-        }
-        apply(
-                next(
-                        SessionCommand.Call.acknowledgement(late - 1, gone.getFirst(), 0, true)
-                                .encode()));
-        assertThat(apply(call(late, live, 1, 0, 1))).isEqualTo(Kind.APPLIED);
+        assertResult(call(START, own, 1, 0, MIB), MIB);
+        assertThat(outcomeOf(call(late - 1, live, 1, 0, MIB))).isEqualTo(KeptResults.WAITING);
+        assertResult(call(late - 1, live, 2, 0, 100), 100);
+        assertResult(call(late, live, 1, 0, MIB), MIB);
 
-        assertThat(apply(call(late, gone.getFirst(), 1, 0, 1))).isEqualTo(Kind.RETRY);
-        assertThat(apply(call(late, gone.getFirst(), 2, 0, 1))).isEqualTo(Kind.APPLIED);
+        assertResult(call(late, slow.getFirst(), 1, 0, 10 * MIB), 10 * MIB);
         assertThat(executed).isEqualTo(7);
+    }
+
+    @Test
+    void aSnapshotLacksASpilledResultButItsCommandNeverRunsAgain() throws IOException {
+        use(true);
+        long session = openForReplica();
+        for (int sequence = 1; sequence <= 3; sequence++) {
+            outcomeOf(call(START, session, sequence, 0, 10 * MIB));
+        }
+        ByteArrayOutputStream saved = new ByteArrayOutputStream();
+        machine.prepareSnapshot().writeTo(saved);
+        assertThat(saved.size()).isLessThan(21 * MIB);
+
+        machine.restore(position, new ByteArrayInputStream(saved.toByteArray()));
+
+        assertThat(outcomeOf(call(START, session, 3, 2, 10 * MIB)).encode())
+                .isEqualTo(KeptResults.ABSENT);
+        assertThat(executed).isEqualTo(3);
+    }
+
+    @Test
+    void spilledResultsLieInAFileUntilTheyAreDropped(@TempDir Path folder) {
+        SpilledResults spilled = new SpilledResults();
+        AtomicInteger blocks = new AtomicInteger();
+        spilled.setFolder(new SpoolFolder(folder, () -> MIB + blocks.incrementAndGet()));
+        for (int sequence = 1; sequence <= 3; sequence++) {
+            spilled.put(1, sequence, DATA.slice(sequence, MIB));
+        }
+
+        spilled.dropUpTo(session -> 1);
+
+        assertThat(blocks).hasValue(11);
+        assertThat(spilled.contains(1, 1)).isFalse();
+        assertThat(spilled.take(1, 3).orElseThrow().equals(DATA.slice(3, MIB))).isTrue();
+        assertThat(spilled.take(1, 2).orElseThrow().equals(DATA.slice(2, MIB))).isTrue();
+        assertThat(folder).isEmptyDirectory();
     }
 
     @ParameterizedTest
@@ -246,48 +250,5 @@ class KeptResultsTest {
         assertThat(Holding.apply(machine, List.of(next(large), next(large), next(large))).results())
                 .hasSize(2);
         assertThat(machine.lastApplied()).isEqualTo(2);
-    }
-
-    @Test
-    void whatIsDeferredDoesNotDependOnTheBatching() {
-        List<Kind> seen = new ArrayList<>();
-        for (int seed = 1; seed <= 100; seed++) {
-            Random random = new Random(seed);
-            List<Decision> log = randomLog(random);
-            List<Kind> alone = log.stream().map(this::apply).toList();
-
-            randomLog(new Random(seed));
-            List<Kind> together = new ArrayList<>();
-            while (together.size() < log.size()) {
-                int end = Math.min(log.size(), together.size() + 1 + random.nextInt(40));
-                together.addAll(
-                        kindsOf(ShortBatch.apply(machine, log.subList(together.size(), end))));
-            }
-            assertThat(together).as("seed %d", seed).isEqualTo(alone);
-            seen.addAll(alone);
-        }
-        assertThat(seen).contains(Kind.APPLIED, Kind.DEFERRED, Kind.RETRY);
-    }
-
-    /** Opens sessions in a new state, and draws runs of their calls, some of them repeated. */
-    private List<Decision> randomLog(Random random) {
-        use(false);
-        long[] sessions = {openForReplica(), openForCaller(), openForCaller(), openForCaller()};
-        long[] acknowledged = new long[sessions.length];
-        long time = START;
-        List<Decision> log = new ArrayList<>();
-        for (int run = 0; run < 30; run++) {
-            int which = random.nextInt(sessions.length);
-            time += random.nextInt(1_500);
-            acknowledged[which] += random.nextInt(3) * random.nextInt(6);
-            long first = acknowledged[which] + 1 + random.nextInt(8);
-            long end = first + random.nextInt(20);
-            for (long sequence = first; sequence < end; sequence++) {
-                // Many sizes lie just below a power of two, where the overhead decides.
-                long size = (MIB << random.nextInt(3)) - random.nextInt(100);
-                log.add(call(time, sessions[which], sequence, acknowledged[which], size));
-            }
-        }
-        return log;
     }
 }

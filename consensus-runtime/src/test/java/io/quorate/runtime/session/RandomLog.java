@@ -70,8 +70,7 @@ final class RandomLog {
                                 acknowledged,
                                 key,
                                 Bytes.utf8("c" + sequence),
-                                (session + time) % 3 == 0,
-                                (session + time) % 4 < 2)
+                                (session + time) % 3 == 0)
                         .encode());
     }
 

@@ -50,7 +50,6 @@ class SessionFormatsTest {
                             acknowledged,
                             key,
                             body(),
-                            random.nextBoolean(),
                             random.nextBoolean());
             Bytes encoded = call.encode();
 

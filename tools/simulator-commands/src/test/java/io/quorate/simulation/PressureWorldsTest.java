@@ -58,7 +58,6 @@ class PressureWorldsTest {
                         .is("20");
         return Stream.of(
                 Arguments.of(sessions, RemoteWorlds.class),
-                Arguments.of(sessions, SubmitWorlds.class),
                 Arguments.of(batches, FailureWorld.class));
     }
 

@@ -132,7 +132,7 @@ class SubmitSimulationTest {
                 new PlantedMistake(
                         "a retry is executed again",
                         "Deduplicator",
-                        "return List.of(known);",
+                        "return List.of(kept.answer(session, call.sequence(), known));",
                         "execute(List.of(SessionCommand.Call.unwrap(decision, call.key())), batchBytesMax, state); return List.of(known);"),
                 new PlantedMistake(
                                 "a late duplicate of an acknowledged command is executed",
@@ -155,7 +155,7 @@ class SubmitSimulationTest {
                 new PlantedMistake(
                                 "a state on disk does not get the outcomes",
                                 "Deduplicator",
-                                "rows.putOutcome(call.session(), call.sequence() + i, outcomes.get(i));",
+                                "rows.putOutcome(call.session(), sequence, areRowsCompared ? outcome : stored);",
                                 "")
                         .soakOnly(),
                 new PlantedMistake(

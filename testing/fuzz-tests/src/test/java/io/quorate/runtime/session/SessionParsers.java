@@ -35,16 +35,9 @@ public final class SessionParsers {
                         new SessionCommand.Open(5, 1000),
                         new SessionCommand.OpenForCaller(5, 1000, Long.MIN_VALUE),
                         new SessionCommand.CloseForCaller(Long.MIN_VALUE),
-                        new SessionCommand.Call(5, 1, 2, 1, null, VALUE),
+                        new SessionCommand.Call(5, 1, 2, 1, null, VALUE, false),
                         new SessionCommand.Call(
-                                5,
-                                1,
-                                3,
-                                1,
-                                new SessionCommand.Key(1000, 9, KEY),
-                                VALUE,
-                                true,
-                                true)));
+                                5, 1, 3, 1, new SessionCommand.Key(1000, 9, KEY), VALUE, true)));
     }
 
     public static Parser contextCommands() {

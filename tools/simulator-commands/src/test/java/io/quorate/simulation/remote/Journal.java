@@ -26,7 +26,7 @@ final class Journal extends TypedStateMachine<Long, Long> implements FeedSource 
     static final Codec<Long> RESULTS =
             Codec.of(
                     count ->
-                            ByteBuffer.allocate(Long.BYTES + (1 << (count % 9)))
+                            ByteBuffer.allocate(Long.BYTES + (1 << (count % 11)))
                                     .putLong(count)
                                     .array(),
                     bytes -> ByteBuffer.wrap(bytes).getLong());
