@@ -124,7 +124,8 @@ final class Pipeline {
 
     /** Why commands do not complete, as far as that is known. */
     private String problem() {
-        return lastProblem.isEmpty() ? endpoint + " did not answer in time" : lastProblem;
+        String replica = endpoint.isEmpty() ? calls.routes().target() : endpoint;
+        return lastProblem.isEmpty() ? replica + " did not answer in time" : lastProblem;
     }
 
     /** The number of commands that have succeeded since the last call of this. */

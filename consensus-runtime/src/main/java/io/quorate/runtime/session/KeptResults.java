@@ -2,6 +2,7 @@ package io.quorate.runtime.session;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.session.SessionTable;
+import io.quorate.runtime.support.ShortBatch;
 
 /**
  * Bounds the heap of the large results that sessions keep until they are acknowledged. A result
@@ -70,6 +71,7 @@ final class KeptResults {
         Bytes kept = outcome;
         if (outcome.size() > SessionTable.SMALL_BYTES_MAX && !hasRoom(session, sequence)) {
             spilled.put(session.id(), sequence, outcome);
+            ShortBatch.onWithheld(outcome.size());
             kept = ABSENT;
         }
         sessions.addOutcome(session.id(), sequence, kept);

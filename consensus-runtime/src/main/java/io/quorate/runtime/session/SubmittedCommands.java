@@ -25,6 +25,13 @@ public final class SubmittedCommands {
         }
     }
 
+    /**
+     * Whether the answer to a command stands for a large result that this replica has held back.
+     */
+    public static boolean isResultWithheld(Bytes answer) {
+        return answer.equals(KeptResults.ABSENT) || answer.equals(KeptResults.WAITING.encode());
+    }
+
     private static long millisOfMarked(Bytes command) {
         if (RejectedCommand.isOne(command)) {
             return timeOf(RejectedCommand.decode(command).command()).orElse(0);

@@ -6,6 +6,7 @@ import io.quorate.api.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the sessions end a batch once its results are large, since these stay on the heap until the
@@ -23,45 +24,76 @@ public final class ShortBatch {
     /** The result that reaches this size is the last of its batch. */
     public static final long RESULT_BYTES_MAX = 4 << 20;
 
-    private static final ThreadLocal<Boolean> IS_ALLOWED = ThreadLocal.withInitial(() -> false);
+    /** Null outside a batch that may be short. */
+    private static final ThreadLocal<@Nullable ShortBatch> CURRENT = new ThreadLocal<>();
+
+    private List<Bytes> results = List.of();
+    private boolean hasEndedEarly;
+
+    /** The size of the results in whose place the batch returns a short answer. */
+    private long withheldBytes;
 
     private ShortBatch() {}
 
     /** Applies the first decisions, and all of them unless their results are large. */
-    public static List<Bytes> apply(StateMachine state, List<Decision> decisions) {
-        Boolean wasAllowed = IS_ALLOWED.get();
-        IS_ALLOWED.set(true);
+    public static ShortBatch apply(StateMachine state, List<Decision> decisions) {
+        ShortBatch outer = CURRENT.get();
+        ShortBatch batch = new ShortBatch();
+        CURRENT.set(batch);
         try {
-            return state.apply(decisions);
+            batch.results = state.apply(decisions);
         } finally {
-            IS_ALLOWED.set(wasAllowed);
+            CURRENT.set(outer);
         }
+        batch.hasEndedEarly =
+                batch.results.size() < decisions.size()
+                        && bytesOf(batch.results) + batch.withheldBytes >= RESULT_BYTES_MAX;
+        return batch;
+    }
+
+    public List<Bytes> results() {
+        return results;
+    }
+
+    /** Whether results are missing because of the size of the others. */
+    public boolean hasEndedEarly() {
+        return hasEndedEarly;
     }
 
     /** Applies all decisions, and drops their results. */
     public static void replay(StateMachine state, List<Decision> decisions) {
         List<Decision> rest = decisions;
         while (!rest.isEmpty()) {
-            List<Bytes> results = apply(state, rest);
+            ShortBatch batch = apply(state, rest);
             rest =
-                    hasEndedEarly(rest, results)
-                            ? rest.subList(results.size(), rest.size())
+                    batch.hasEndedEarly
+                            ? rest.subList(batch.results.size(), rest.size())
                             : List.of();
         }
     }
 
-    /** Whether results are missing because of the size of the others. */
-    public static boolean hasEndedEarly(List<Decision> decisions, List<Bytes> results) {
-        return results.size() < decisions.size() && bytesOf(results) >= RESULT_BYTES_MAX;
-    }
-
     /** The limit of the batch that this thread applies. */
     public static long resultBytesMax() {
-        return IS_ALLOWED.get() ? RESULT_BYTES_MAX : UNLIMITED;
+        return CURRENT.get() == null ? UNLIMITED : RESULT_BYTES_MAX;
+    }
+
+    /** Counts a result that this thread's batch does not return. The feed still holds it. */
+    public static void onWithheld(int bytes) {
+        ShortBatch batch = CURRENT.get();
+        if (batch != null) {
+            batch.withheldBytes += bytes;
+        }
+    }
+
+    /** What {@link #onWithheld} has counted for this thread's batch. */
+    public static long withheldBytes() {
+        ShortBatch batch = CURRENT.get();
+        return batch == null ? 0 : batch.withheldBytes;
     }
 
     /**
-     * Takes steps through the decisions, at least one, until the results reach a size.
+     * Takes steps through the decisions, at least one, until the results reach a size, with those
+     * that the batch has withheld.
      *
      * @param step gets the remaining decisions, and returns the results of the first ones
      */
@@ -74,7 +106,9 @@ public final class ShortBatch {
             more = step.apply(decisions.subList(results.size(), decisions.size()));
             results.addAll(more);
             bytes += bytesOf(more);
-        } while (!more.isEmpty() && results.size() < decisions.size() && bytes < bytesMax);
+        } while (!more.isEmpty()
+                && results.size() < decisions.size()
+                && bytes + withheldBytes() < bytesMax);
         return results;
     }
 

@@ -43,7 +43,7 @@ final class VerdictGate implements StateMachine, Holding, InitialData.Source {
         List<Bytes> results = List.of();
         if (count > 0) {
             List<Decision> marked = permit.docket().mark(decisions.subList(0, count));
-            results = undo.during(() -> ShortBatch.apply(state, marked));
+            results = undo.during(() -> ShortBatch.apply(state, marked).results());
             publish();
             Undo.Failure failure = undo.failure();
             if (failure != null) {

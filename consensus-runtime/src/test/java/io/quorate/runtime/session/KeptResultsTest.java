@@ -243,6 +243,22 @@ class KeptResultsTest {
     }
 
     @Test
+    void spilledResultsEndTheirBatchToo() {
+        long session = openForReplica();
+        outcomeOf(call(START, session, 1, 0, 10 * MIB));
+        outcomeOf(call(START, session, 2, 0, 10 * MIB));
+        List<Decision> burst = new ArrayList<>();
+        for (int sequence = 3; sequence <= 20; sequence++) {
+            burst.add(call(START, session, sequence, 0, MIB));
+        }
+
+        Holding.Applied first = Holding.apply(machine, burst);
+
+        assertThat(first.results()).hasSize(4).containsOnly(KeptResults.WAITING.encode());
+        assertThat(first.release()).isCompleted();
+    }
+
+    @Test
     void theProposalsOfATypedStateEndTheirBatchToo() {
         use(true);
         Bytes large = Codec.LONG.encode(3L * MIB);

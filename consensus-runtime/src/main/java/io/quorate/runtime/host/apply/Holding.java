@@ -42,11 +42,9 @@ public interface Holding {
         if (state instanceof Holding holding) {
             return holding.applyUntilHeld(decisions);
         }
-        List<Bytes> results = ShortBatch.apply(state, decisions);
+        ShortBatch batch = ShortBatch.apply(state, decisions);
         return new Applied(
-                results,
-                ShortBatch.hasEndedEarly(decisions, results)
-                        ? CompletableFuture.completedStage(true)
-                        : null);
+                batch.results(),
+                batch.hasEndedEarly() ? CompletableFuture.completedStage(true) : null);
     }
 }

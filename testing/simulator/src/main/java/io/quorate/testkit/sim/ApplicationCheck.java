@@ -6,12 +6,14 @@ import io.quorate.api.Decision;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.session.SubmittedCommands;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,13 +130,19 @@ final class ApplicationCheck {
         Image apply(List<Decision> numbered) {
             List<Decision> decisions =
                     numbered.stream().map(ApplicationCheck::withoutNumber).toList();
-            List<Bytes> results = machine.apply(decisions);
+            List<Bytes> results = new ArrayList<>(machine.apply(decisions));
+            // Sessions end a batch once its results are large.
+            while (!results.isEmpty()
+                    && results.size() < decisions.size()
+                    && machine.lastApplied() < decisions.getLast().position()) {
+                results.addAll(machine.apply(decisions.subList(results.size(), decisions.size())));
+            }
             Image image = imageOf(machine);
             for (int i = 0; i < decisions.size(); i++) {
                 Decision decision = decisions.get(i);
                 Expected expected =
                         byPosition.computeIfAbsent(decision.position(), first -> expect(decision));
-                require(expected.result().equals(results.get(i)), "result", decision);
+                require(isSameResult(expected.result(), results.get(i)), "result", decision);
                 require(
                         i + 1 < decisions.size()
                                 || !application.hasCanonicalSnapshots()
@@ -156,6 +164,13 @@ final class ApplicationCheck {
                                 + decision.position());
             }
         }
+    }
+
+    /** Each replica decides by itself which large results it has room for. */
+    private static boolean isSameResult(Bytes expected, Bytes actual) {
+        return expected.equals(actual)
+                || SubmittedCommands.isResultWithheld(expected)
+                || SubmittedCommands.isResultWithheld(actual);
     }
 
     private Expected expect(Decision decision) {
