@@ -231,7 +231,7 @@ class KeptResultsTest {
         long session = openForReplica();
         List<Decision> log = new ArrayList<>();
         for (int sequence = 1; sequence <= 40; sequence++) {
-            log.add(call(START, session, sequence, (sequence - 1) / 10 * 10, MIB));
+            log.add(call(START, session, sequence, (sequence - 1) / 10 * 10L, MIB));
         }
 
         Holding.Applied first = Holding.apply(machine, log);
