@@ -102,7 +102,8 @@ public sealed interface Input<M> {
 
     /**
      * The round trip to one member, which may be a learner, has changed; it is 0 until the first
-     * such input. A core sizes what it sends ahead by it, and must be safe with any value.
+     * such input, and a second if the transport measures none. A core takes it as an upper bound
+     * when it sizes what it sends ahead, and must be safe with any value.
      */
     record PeerRoundTrip<M>(NodeId peer, int ticks) implements Input<M> {
         @Override

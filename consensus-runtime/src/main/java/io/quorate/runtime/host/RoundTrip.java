@@ -97,8 +97,13 @@ final class RoundTrip<M> {
         return (int) (Math.min(link.roundTripNanos(), FOLLOWED_NANOS_MAX) / tickNanos);
     }
 
+    /**
+     * A link that is in use and has no round trip may be of any length, since a transport need not
+     * measure it. The core then gets the longest one, and goes by the times of its own replies.
+     */
     private void followPeer(PeerLink link) {
-        int measured = ticksOf(link);
+        boolean isUnknown = link.roundTripNanos() == 0 && link.sent() > 0;
+        int measured = isUnknown ? (int) (FOLLOWED_NANOS_MAX / tickNanos) : ticksOf(link);
         if (measured != peerTicks.getOrDefault(link.peer(), 0)) {
             peerTicks.put(link.peer(), measured);
             loop.step(new Input.PeerRoundTrip<>(link.peer(), measured));

@@ -22,6 +22,10 @@ class RoundTripTest {
     }
 
     private static void pass(Rig rig, int seconds, long roundTripMillis) {
+        pass(rig, seconds, roundTripMillis, 0);
+    }
+
+    private static void pass(Rig rig, int seconds, long roundTripMillis, long sent) {
         long nanos = TimeUnit.MILLISECONDS.toNanos(roundTripMillis);
         rig.links =
                 List.of(
@@ -29,7 +33,7 @@ class RoundTripTest {
                                 Rig.TWO,
                                 "",
                                 true,
-                                0,
+                                sent,
                                 0,
                                 0,
                                 0,
@@ -67,6 +71,19 @@ class RoundTripTest {
                             new Input.RoundTrip<>(100),
                             new Input.PeerRoundTrip<>(NodeId.of(2), 0),
                             new Input.RoundTrip<>(0));
+        }
+    }
+
+    @Test
+    void aLinkInUseWithoutARoundTripMayBeOfAnyLength() {
+        try (Rig rig = withTimeout(500)) {
+            pass(rig, 1, 0, 10);
+            pass(rig, 1, 1, 20);
+
+            assertThat(rig.core().inputs)
+                    .containsExactly(
+                            new Input.PeerRoundTrip<>(NodeId.of(2), 100),
+                            new Input.PeerRoundTrip<>(NodeId.of(2), 0));
         }
     }
 
