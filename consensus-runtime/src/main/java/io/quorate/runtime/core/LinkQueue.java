@@ -17,6 +17,9 @@ public final class LinkQueue {
     private record Sent(
             long sequence, long tick, long bytes, long aheadBytes, int roundTripTicks) {}
 
+    /** Further messages join the newest record, so that a dead peer costs little memory. */
+    private static final int RECORDS_MAX = 4_096;
+
     private final LinkWindow window;
     private final ArrayDeque<Sent> open = new ArrayDeque<>();
     private long openBytes;
@@ -41,7 +44,9 @@ public final class LinkQueue {
      * @param roundTripTicks the link's round trip, as the transport measures it
      */
     public void onSent(long sequence, long bytes, long nowTick, int roundTripTicks) {
-        open.addLast(new Sent(sequence, nowTick, bytes, openBytes, roundTripTicks));
+        long joinedBytes = open.size() < RECORDS_MAX ? 0 : open.removeLast().bytes;
+        long aheadBytes = openBytes - joinedBytes;
+        open.addLast(new Sent(sequence, nowTick, joinedBytes + bytes, aheadBytes, roundTripTicks));
         openBytes += bytes;
     }
 

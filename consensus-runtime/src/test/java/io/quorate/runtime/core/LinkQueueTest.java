@@ -75,6 +75,19 @@ class LinkQueueTest {
     }
 
     @Test
+    void theMessagesToASilentPeerAreRememberedAsOne() {
+        for (int i = 1; i <= 128 << 10; i++) {
+            queue.onSent(i, 1, 0, 0);
+        }
+
+        queue.onReply((128 << 10) - 1, 1_000);
+        assertThat(queue.hasRoom()).as("before the last of them is answered").isFalse();
+
+        queue.onReply(128 << 10, 1_000);
+        assertThat(queue.hasRoom()).isTrue();
+    }
+
+    @Test
     void theReplyToAHeartbeatMakesRoomAfterALoss() {
         queue.onSent(1, 1 << 20, 0, 0);
         assertThat(queue.hasRoom()).isFalse();
