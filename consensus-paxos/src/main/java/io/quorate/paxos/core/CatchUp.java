@@ -231,7 +231,7 @@ final class CatchUp {
         if (learned.items().isEmpty()) {
             isSearching |= request.onEmptyReply(from);
         } else if (window.onReply(learned.items())) {
-            request.onAnswer(!window.isEmpty());
+            request.onAnswer(!window.isEmpty(), window.answeredSentTick());
             isAnswer = true;
         }
         boolean anyNew = acceptor.learn(learned.items(), learner.decided(), effects);

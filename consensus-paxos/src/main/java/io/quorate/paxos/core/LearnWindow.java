@@ -41,6 +41,7 @@ final class LearnWindow {
 
     private long receivedBytes;
     private long nextSlot;
+    private long answeredSentTick;
 
     /** The average size of the values in the last reply; 0 if it is unknown. */
     private long slotBytes;
@@ -95,7 +96,13 @@ final class LearnWindow {
             holes.addLast(new Learn(slots.last() + 1, answered.learn.last()));
         }
         measure(answered, items);
+        answeredSentTick = answered.sentTick;
         return true;
+    }
+
+    /** When the request was sent that was answered last. */
+    long answeredSentTick() {
+        return answeredSentTick;
     }
 
     private void measure(Request answered, List<Item> items) {

@@ -1,6 +1,7 @@
 package io.quorate.paxos.core;
 
 import io.quorate.api.NodeId;
+import java.util.ArrayDeque;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,17 @@ final class ValueRequest {
     /** The probes of earlier requests whose replies are still to come. */
     private int earlierProbes;
 
+    /** When the probes were sent whose replies may still come, oldest first. */
+    private final ArrayDeque<Long> probeTicks = new ArrayDeque<>();
+
+    /** Whether {@link #earlierProbes} sums up several requests, and so may be large. */
+    private boolean isCarried;
+
+    /** The probes of the open request that were sent out of turn, and lengthen no wait. */
+    private int extraProbes;
+
+    private boolean isExtraProbeDue;
+
     /**
      * Lengthens the silence that a peer is allowed. It doubles whenever one is given up, since the
      * reply may just be slow.
@@ -72,6 +84,7 @@ final class ValueRequest {
         waitedTicks = 0;
         silentTicks = 0;
         probes = 0;
+        extraProbes = 0;
     }
 
     /** Records a sign of life, which shows that the reply may only be waiting in a queue. */
@@ -89,10 +102,15 @@ final class ValueRequest {
             close(0);
             return Step.GIVE_UP;
         }
-        if (waitedTicks < (PROBE_TICKS + 2L * node.clock().roundTripTicks()) << probes) {
+        if (waitedTicks >= (PROBE_TICKS + 2L * node.clock().roundTripTicks()) << probes) {
+            probes++;
+        } else if (isExtraProbeDue) {
+            extraProbes++;
+        } else {
             return Step.WAIT;
         }
-        probes++;
+        isExtraProbeDue = false;
+        probeTicks.addLast(node.clock().now());
         return Step.PROBE;
     }
 
@@ -101,17 +119,24 @@ final class ValueRequest {
      *
      * @param areOthersOpen whether the peer has further requests, behind which the replies to
      *     earlier probes may still wait
+     * @param sentTick when the answered request was sent. The peer has answered or dropped all
+     *     probes up to then; it drops them while it reads its disk
      */
-    void onAnswer(boolean areOthersOpen) {
-        probes += areOthersOpen ? earlierProbes : 0;
+    void onAnswer(boolean areOthersOpen, long sentTick) {
+        if (areOthersOpen) {
+            probeTicks.removeIf(tick -> tick <= sentTick);
+            probes = Math.min(probes + extraProbes + earlierProbes, probeTicks.size());
+            extraProbes = 0;
+        }
         end();
+        isCarried = areOthersOpen;
     }
 
     /** Ends the request, whose values have come or are no longer needed. */
     void end() {
         if (isOpen) {
             backoff = waitedTicks < node.contactTicks() ? 1 : backoff;
-            close(probes);
+            close(probes + extraProbes);
         }
     }
 
@@ -125,6 +150,9 @@ final class ValueRequest {
         }
         if (earlierProbes > 0) {
             earlierProbes--;
+            // The earlier probes may be lost. At ever longer waits, it would take too long to count
+            // them off, so each reply to an overdue request leads to the next probe.
+            isExtraProbeDue = isCarried && isOpen && waitedTicks > node.contactTicks();
             return false;
         }
         boolean wasOpen = isOpen;
@@ -136,5 +164,11 @@ final class ValueRequest {
         isOpen = false;
         earlierProbes = unanswered;
         probes = 0;
+        extraProbes = 0;
+        isExtraProbeDue = false;
+        isCarried = false;
+        while (probeTicks.size() > unanswered) {
+            probeTicks.removeFirst();
+        }
     }
 }
