@@ -65,6 +65,7 @@ final class CatchUp {
     /** The further requests of {@link #loadingFor}, which are answered after the load. */
     private final Deque<Learn> afterLoad = new ArrayDeque<>();
 
+    private final ReadAhead readAhead;
     private boolean releaseAfterLoad;
 
     private long snapshotPosition;
@@ -83,6 +84,7 @@ final class CatchUp {
         this.clock = node.clock();
         this.request = new ValueRequest(node);
         this.window = new LearnWindow(clock, config.batchBytes(), config.heartbeatTicks());
+        this.readAhead = new ReadAhead(clock, config);
         int others = configurations.others(self).size();
         this.nextPeer = others == 0 ? 0 : random.nextInt(others);
     }
@@ -107,6 +109,7 @@ final class CatchUp {
 
     void tick(Effects<PaxosMessage> effects) {
         origin.onTick(learner.isBehind());
+        readAhead.onTick();
         if (keptLog.onTick(clock.now())) {
             dropSlotsNoLongerKept(effects);
         }
@@ -322,6 +325,11 @@ final class CatchUp {
             }
             return;
         }
+        List<Item> loaded = readAhead.answer(learn);
+        if (!loaded.isEmpty()) {
+            effects.send(from, new Learned(loaded, learner.decided()));
+            return;
+        }
         List<Item> items = new ArrayList<>();
         long bytes = 0;
         for (Slot slot : acceptor.slots().between(learn.first(), learn.last())) {
@@ -360,7 +368,8 @@ final class CatchUp {
         }
         long lastLsn = first.lsn;
         long bytes = 0;
-        for (Slot slot : acceptor.slots().between(first.number, last)) {
+        long lastRead = readAhead.isDiskSlow() ? Math.max(last, learner.decided()) : last;
+        for (Slot slot : acceptor.slots().between(first.number, lastRead)) {
             if (!slot.chosen || slot.value != null || bytes > config.batchBytes()) {
                 break;
             }
@@ -370,6 +379,7 @@ final class CatchUp {
         loadingFor = to;
         loadFirst = first.number;
         loadLast = last;
+        readAhead.onLoadBegun();
         acceptor.load(first.lsn, lastLsn, effects);
     }
 
@@ -377,20 +387,26 @@ final class CatchUp {
         NodeId to = loadingFor;
         loadingFor = null;
         List<Item> items = new ArrayList<>();
+        List<Item> further = new ArrayList<>();
         for (int i = 0; i < records.size(); i++) {
             for (Item item : Records.items(records.get(i))) {
                 Slot slot = acceptor.slots().get(item.slot());
-                boolean wanted = item.slot() >= loadFirst && item.slot() <= loadLast;
+                boolean wanted = item.slot() >= loadFirst;
                 if (wanted && slot != null && slot.chosen && slot.lsn == firstLsn + i) {
                     check(
                             slot.holds(item.value()),
                             "chosen values stay: slot %d has another one in record %d",
                             slot.number,
                             slot.lsn);
-                    items.add(item);
+                    if (item.slot() <= loadLast) {
+                        items.add(item);
+                    } else {
+                        further.add(item);
+                    }
                 }
             }
         }
+        readAhead.onLoaded(further);
         if (to != null) {
             effects.send(to, new Learned(items, learner.decided()));
         }

@@ -52,6 +52,10 @@ final class Bench implements Effects<PaxosMessage> {
     boolean snapshotAccepted;
     boolean snapshotWanted;
     long released;
+    int loads;
+
+    /** How many ticks pass during each load. */
+    int loadTicks;
 
     private final NodeId self;
     private final int nodes;
@@ -378,6 +382,10 @@ final class Bench implements Effects<PaxosMessage> {
 
     @Override
     public void load(long fromLsn, long toLsn, long bytesMax) {
+        loads++;
+        for (int i = 0; i < loadTicks; i++) {
+            core.onTick(this);
+        }
         core.onLoaded(fromLsn, records.subList((int) fromLsn - 1, (int) toLsn), this);
     }
 
