@@ -81,15 +81,16 @@ final class Deduplicator {
      *     does not see
      */
     Deduplicator(StateMachine machine, SessionRows rows, Listener listener, LongConsumer onBlank) {
-        this.areRowsCompared =
-                machine instanceof DurableStateMachine
-                        && !(machine instanceof AbstractTypedStateMachine<?, ?>);
+        boolean isTyped = machine instanceof AbstractTypedStateMachine<?, ?>;
+        this.areRowsCompared = machine instanceof DurableStateMachine && !isTyped;
         this.onBlank = onBlank;
         this.rows = rows;
         this.listener = listener;
-        this.keys = new IdempotencyKeys(rows, areRowsCompared);
+        this.kept = new KeptResults(sessions, isTyped);
+        this.keys =
+                new IdempotencyKeys(rows, outcome -> !areRowsCompared && kept.mayWithhold(outcome));
         this.callers = new CallerSessions(sessions, rows);
-        this.kept = new KeptResults(sessions);
+
         this.context = new ReplicatedContext(machine, rows, this::timeMillis);
     }
 
@@ -396,7 +397,7 @@ final class Deduplicator {
         boolean hasEndedEarly =
                 !results.isEmpty()
                         && results.size() < decisions.size()
-                        && ShortBatch.bytesOf(results) >= bytesMax;
+                        && ShortBatch.bytesOf(results) + ShortBatch.withheldBytes() >= bytesMax;
         Invariant.check(
                 results.size() == decisions.size() || hasEndedEarly,
                 "the state machine returned %d results for %d decisions from position %d on",

@@ -8,6 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
@@ -30,7 +31,7 @@ final class IdempotencyKeys {
     private static final int ALWAYS_KEPT_BYTES = 4 << 10;
 
     private final SessionRows rows;
-    private final boolean areRowsCompared;
+    private final Predicate<Bytes> mayDrop;
     private final KeyHeap heap;
     private KeyIndex byName = new KeyIndex();
     private PriorityQueue<byte[]> byDeadline = new PriorityQueue<>(UsedKey::compare);
@@ -44,8 +45,11 @@ final class IdempotencyKeys {
     /** The limit in the last applied command; after a load, a little more than the loaded keys. */
     private volatile int lastCountMax;
 
-    IdempotencyKeys(SessionRows rows, boolean areRowsCompared) {
-        this.areRowsCompared = areRowsCompared;
+    /**
+     * @param mayDrop whether a key may lose this outcome if the heap has no room for it
+     */
+    IdempotencyKeys(SessionRows rows, Predicate<Bytes> mayDrop) {
+        this.mayDrop = mayDrop;
         this.rows = rows;
         this.heap = new KeyHeap(rows.isDurable());
     }
@@ -148,14 +152,10 @@ final class IdempotencyKeys {
             return Outcome.of(Outcome.Kind.TOO_MANY_KEYS).encode();
         }
         Bytes outcome = execute.get();
-        UsedKey used = new UsedKey(key.name(), nowMillis + key.lifetimeMillis(), checksum, outcome);
-        UsedKey kept =
-                fits(outcome)
-                        ? used
-                        : new UsedKey(
-                                used.name(), used.deadlineMillis(), checksum, KeptResults.ABSENT);
-        load(kept.pack());
-        rows.putKey(areRowsCompared ? used : kept);
+        Bytes kept = fits(outcome) || !mayDrop.test(outcome) ? outcome : KeptResults.ABSENT;
+        UsedKey used = new UsedKey(key.name(), nowMillis + key.lifetimeMillis(), checksum, kept);
+        load(used.pack());
+        rows.putKey(used);
         return outcome;
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.runtime.session;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.EncodedResult;
 import io.quorate.api.session.SessionTable;
 import io.quorate.runtime.support.ShortBatch;
 
@@ -38,12 +39,14 @@ final class KeptResults {
                     .encode();
 
     private final SessionTable sessions;
+    private final boolean isTyped;
     private final SpilledResults spilled = new SpilledResults();
 
     /** No results are stale before this time. It only saves searches. */
     private long searchMillis;
 
-    KeptResults(SessionTable sessions) {
+    KeptResults(SessionTable sessions, boolean isTyped) {
+        this.isTyped = isTyped;
         this.sessions = sessions;
     }
 
@@ -51,9 +54,15 @@ final class KeptResults {
         return spilled;
     }
 
+    /** The spilled results stay: an undo loads the sessions too, and these may still need them. */
     void onLoaded() {
         searchMillis = 0;
-        spilled.clear();
+    }
+
+    /** A rejection is never withheld, because the replicas compare which answers are rejections. */
+    boolean mayWithhold(Bytes outcome) {
+        return outcome.size() > SessionTable.SMALL_BYTES_MAX
+                && !(isTyped && EncodedResult.parse(outcome).kind() == EncodedResult.Kind.THROWN);
     }
 
     /** Makes way for the results of a call. */
@@ -69,7 +78,7 @@ final class KeptResults {
     /** Adds a new outcome to its session, and returns what stands there. */
     Bytes add(SessionTable.Session session, long sequence, Bytes outcome) {
         Bytes kept = outcome;
-        if (outcome.size() > SessionTable.SMALL_BYTES_MAX && !hasRoom(session, sequence)) {
+        if (mayWithhold(outcome) && !hasRoom(session, sequence)) {
             spilled.put(session.id(), sequence, outcome);
             ShortBatch.onWithheld(outcome.size());
             kept = ABSENT;
@@ -110,7 +119,7 @@ final class KeptResults {
                 continue;
             }
             session.forEachOutcome((outcome, sequence) -> {
-                if (outcome.size() > SessionTable.SMALL_BYTES_MAX) {
+                if (mayWithhold(outcome)) {
                     spilled.put(session.id(), sequence, outcome);
                     sessions.replaceOutcome(session, sequence, ABSENT);
                 }

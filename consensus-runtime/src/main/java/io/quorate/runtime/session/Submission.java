@@ -159,8 +159,12 @@ final class Submission {
         return isAnswered;
     }
 
-    void onRestored() {
+    void forgetAnswer() {
         isAnswered = false;
+    }
+
+    void onRestored() {
+        forgetAnswer();
         mayBeInSnapshot = true;
     }
 

@@ -29,7 +29,9 @@ public final class SubmittedCommands {
      * Whether the answer to a command stands for a large result that this replica has held back.
      */
     public static boolean isResultWithheld(Bytes answer) {
-        return answer.equals(KeptResults.ABSENT) || answer.equals(KeptResults.WAITING.encode());
+        return SessionCommand.isMarked(answer)
+                && (answer.equals(KeptResults.ABSENT)
+                        || answer.equals(KeptResults.WAITING.encode()));
     }
 
     private static long millisOfMarked(Bytes command) {

@@ -360,8 +360,22 @@ final class Submitter {
      * @return whether the leader has already answered, so that the caller must pass on the outcome
      */
     synchronized boolean onApplied(long sessionId, long sequence, Bytes outcome, long position) {
-        Submission submission =
-                session == null || session.id() != sessionId ? null : session.get(sequence);
+        ClientSession open = session;
+        if (open == null || open.id() != sessionId) {
+            return false;
+        }
+        Submission submission = open.get(sequence);
+        if (submission != null
+                && submission.lacksPosition()
+                && SubmittedCommands.isResultWithheld(outcome)) {
+            submission.setPosition(position);
+            // The leader's answer was dropped in favour of this one, so it is needed again.
+            if (submission.isAnswered()) {
+                submission.forgetAnswer();
+                open.retry(sequence, lanes.nanoTime());
+            }
+            return false;
+        }
         if (submission == null
                 || !submission.lacksPosition()
                 || Outcome.decode(outcome).kind() != Outcome.Kind.APPLIED) {

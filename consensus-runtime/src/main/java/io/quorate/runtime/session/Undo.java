@@ -219,7 +219,7 @@ public final class Undo implements StateMachine {
     /** A store may fail at these too, as on a full disk. In memory, queries may have seen them. */
     private List<Bytes> applyAgain(List<Decision> earlier) {
         return sessions instanceof DurableSessions
-                ? apply(earlier)
+                ? ShortBatch.apply(this, earlier).results()
                 : ShortBatch.inSteps(earlier, ShortBatch.UNLIMITED, sessions::apply);
     }
 

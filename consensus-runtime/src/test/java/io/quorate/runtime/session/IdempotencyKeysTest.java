@@ -21,7 +21,8 @@ class IdempotencyKeysTest {
 
     private static final int KEYS_MAX = 400;
 
-    private final IdempotencyKeys keys = new IdempotencyKeys(new SessionRows(false), false);
+    private final IdempotencyKeys keys =
+            new IdempotencyKeys(new SessionRows(false), outcome -> true);
 
     /** Replicas of all releases must keep and refuse the same keys. */
     @Test
@@ -118,7 +119,7 @@ class IdempotencyKeysTest {
     @Test
     void theGroupsOfAProcessShareOnePartOfItsHeap() {
         long alone = keys.heap().spareBytes();
-        IdempotencyKeys others = new IdempotencyKeys(new SessionRows(false), false);
+        IdempotencyKeys others = new IdempotencyKeys(new SessionRows(false), outcome -> true);
 
         others.load(new UsedKey(Bytes.utf8("k"), 1, 0, Bytes.wrap(new byte[1 << 20])).pack());
         assertThat(others.heap().spareBytes()).isEqualTo(alone);
@@ -131,7 +132,7 @@ class IdempotencyKeysTest {
     @Test
     void keysOnDiskAlsoCountAsTheRowsThatAStartLoads() {
         long alone = keys.heap().spareBytes();
-        IdempotencyKeys onDisk = new IdempotencyKeys(new SessionRows(true), false);
+        IdempotencyKeys onDisk = new IdempotencyKeys(new SessionRows(true), outcome -> true);
         assertThat(onDisk.heap().spareBytes()).isEqualTo(alone / 3);
 
         onDisk.load(new UsedKey(Bytes.utf8("k"), 1, 0, Bytes.wrap(new byte[1 << 20])).pack());

@@ -44,6 +44,9 @@ class KeptResultsTest {
         @Override
         protected Bytes execute(Long size) {
             executed++;
+            if (size < 0) {
+                throw new IllegalArgumentException("x".repeat(1_000));
+            }
             return DATA.slice(0, size.intValue());
         }
 
@@ -200,6 +203,12 @@ class KeptResultsTest {
         assertThat(saved.size()).isLessThan(21 * MIB);
 
         machine.restore(position, new ByteArrayInputStream(saved.toByteArray()));
+        assertThat(outcomeOf(call(START, session, 3, 0, 10 * MIB)))
+                .as("at the replica that has spilled it")
+                .isEqualTo(KeptResults.WAITING);
+
+        machine = ReplicaSessions.withSessions(new Typed());
+        machine.restore(position, new ByteArrayInputStream(saved.toByteArray()));
 
         assertThat(outcomeOf(call(START, session, 3, 2, 10 * MIB)).encode())
                 .isEqualTo(KeptResults.ABSENT);
@@ -256,6 +265,31 @@ class KeptResultsTest {
 
         assertThat(first.results()).hasSize(4).containsOnly(KeptResults.WAITING.encode());
         assertThat(first.release()).isCompleted();
+    }
+
+    @Test
+    void aRunEndsByWhatAnEarlierRunOfItsBatchHasSpilled() {
+        long session = openForReplica();
+        outcomeOf(call(START, session, 1, 0, 10 * MIB));
+        outcomeOf(call(START, session, 2, 0, 10 * MIB));
+        List<Decision> runs = new ArrayList<>(List.of(call(START, session, 3, 0, 1_000_000)));
+        for (int sequence = 4; sequence <= 13; sequence++) {
+            runs.add(call(START + 1, session, sequence, 0, 1_000_000));
+        }
+
+        assertThat(Holding.apply(machine, runs).results()).hasSize(5);
+    }
+
+    @Test
+    void aRejectionIsNeverWithheld() {
+        use(true);
+        long session = openForReplica();
+        outcomeOf(call(START, session, 1, 0, 10 * MIB));
+        outcomeOf(call(START, session, 2, 0, 10 * MIB));
+
+        Outcome rejection = outcomeOf(call(START, session, 3, 0, -1));
+
+        assertThat(rejection.kind()).isEqualTo(Kind.APPLIED);
     }
 
     @Test
