@@ -54,10 +54,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -475,7 +477,7 @@ class ClientPortTest {
     }
 
     @Test
-    void burstOfLargeResultsIsStopped() throws InterruptedException {
+    void burstOfLargeResultsWaitsForAcknowledgements() throws InterruptedException {
         GroupCaller caller = start(Map.of());
         String session = caller.open();
         for (int sequence = 1; sequence <= 8; sequence++) {
@@ -485,11 +487,19 @@ class ClientPortTest {
         stream.call.request(Integer.MAX_VALUE);
 
         stream.send(60, "Submit", id -> command("pad 4000000", session, 8 + id).build());
+        Set<String> codes = new HashSet<>();
         for (int i = 0; i < 60; i++) {
-            stream.answers.take();
+            codes.add(stream.answers.take().getFailure().getCode());
         }
 
-        assertThat(caller.sum()).isLessThan(8 + 60);
+        assertThat(codes).containsExactlyInAnyOrder("", "OVERLOADED");
+        assertThat(
+                        caller.submit(command("pad 4000000", session, 68).setAcknowledged(67))
+                                .getResult()
+                                .getValue()
+                                .size())
+                .isGreaterThanOrEqualTo(4_000_000);
+        assertThat(caller.sum()).as("each has run at most once").isLessThanOrEqualTo(8 + 60);
     }
 
     @Test
