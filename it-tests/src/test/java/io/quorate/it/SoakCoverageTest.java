@@ -36,6 +36,8 @@ class SoakCoverageTest {
     private static final Set<String> OF_KNOWN_SEEDS =
             Set.of(
                     "OverloadSimulationTest#noCallIsRefusedLateAfterALull",
+                    "PaxosLinksTest#aFollowerOnAThinLinkFetchesLargeValuesOnce",
+                    "RaftLinksTest#aVoterLetsTheCandidateThatItSupportsGoFirst",
                     "RespWorldsTest#idleTimesOfStreamsFollowACorrectionOfTheTime");
 
     @Test
