@@ -51,7 +51,7 @@ class NamespaceCommandsTest {
 
     private String done(String line) {
         Cli result = run(line);
-        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return result.out();
     }
 
@@ -125,7 +125,9 @@ class NamespaceCommandsTest {
         start(5);
         new TestNamespaces(nodes).create("shop", "raft", 1, 2, 3);
         new TestNamespaces(nodes).create("jobs", "paxos", 1);
+        // The node that is asked hears of each replica by itself, and up to a second later.
         TestNodes.await(() -> run("cluster may-stop 2 4").exit() == 0);
+        TestNodes.await(() -> run("cluster may-stop 3 4").exit() == 0);
         assertThat(run("cluster may-stop 3 4 5").out()).contains("default has no quorum");
         assertThat(run("cluster may-stop 3 4 --demoted 5").out()).contains("default has no quorum");
         assertThat(run("cluster may-stop 1 --json").out())
