@@ -107,8 +107,8 @@ public final class ClusterChoice implements Supplier<String> {
     /** The survey that runs, or else the last one. */
     private CompletableFuture<?> survey = CompletableFuture.completedFuture(true);
 
-    /** The endpoints with their clusters, if the last survey has ended in a tie. */
-    private volatile String tie = "";
+    /** The votes of the last survey that has chosen nothing. */
+    private volatile Survey.Votes tie = Survey.Votes.NONE;
 
     /**
      * @param name the name that the cluster must have; empty for any
@@ -261,7 +261,7 @@ public final class ClusterChoice implements Supplier<String> {
         Chosen own = chosen;
         if (own == null && hasName(found)) {
             return "the endpoints belong to different clusters: "
-                    + tie
+                    + tie.describe()
                     + "; correct the endpoints, or name the cluster";
         }
         String problem =
@@ -292,7 +292,8 @@ public final class ClusterChoice implements Supplier<String> {
         if (own != null && !servedAt.isEmpty()) {
             known.add(servedAt);
         }
-        new Survey(protocol, known, asked, cluster -> own == null && mayChoose(cluster))
+        Survey.Votes earlier = own == null ? tie : Survey.Votes.NONE;
+        new Survey(protocol, known, asked, earlier, cluster -> own == null && mayChoose(cluster))
                 .start(endpoint, found)
                 .thenAccept(this::choose)
                 .whenComplete((nothing, never) -> done.complete(true));
@@ -326,7 +327,7 @@ public final class ClusterChoice implements Supplier<String> {
                 votes.winner(this::mayChoose)
                         .filter(best -> own == null || votes.isAtMostOf(protocol.listed(), best));
         if (winner.isEmpty()) {
-            tie = votes.describe();
+            tie = votes;
             return;
         }
         servedNanos = nanoTime.getAsLong();

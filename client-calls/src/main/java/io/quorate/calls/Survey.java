@@ -24,6 +24,8 @@ final class Survey {
      */
     record Votes(Map<String, ClusterIdentity> identified, Map<String, Unchecked> unchecked) {
 
+        static final Votes NONE = new Votes(Map.of(), Map.of());
+
         private Optional<ClusterIdentity> at(String endpoint) {
             Unchecked node = unchecked.get(endpoint);
             if (node == null) {
@@ -88,6 +90,7 @@ final class Survey {
     private final ClusterChoice.Protocol protocol;
     private final List<String> endpoints;
     private final String question;
+    private final Votes earlier;
     private final Predicate<ClusterIdentity> settles;
     private final Map<String, ClusterIdentity> identified = new TreeMap<>();
     private final Map<String, Unchecked> unchecked = new TreeMap<>();
@@ -95,16 +98,20 @@ final class Survey {
     private int ended;
 
     /**
+     * @param earlier the votes that count for endpoints which are too slow now. A tie would
+     *     otherwise be decided by the first late answer
      * @param settles whether the other endpoints do not matter once most answer for a cluster
      */
     Survey(
             ClusterChoice.Protocol protocol,
             List<String> endpoints,
             String question,
+            Votes earlier,
             Predicate<ClusterIdentity> settles) {
         this.protocol = protocol;
         this.endpoints = endpoints.stream().distinct().toList();
         this.question = question;
+        this.earlier = earlier;
         this.settles = settles;
     }
 
@@ -115,12 +122,22 @@ final class Survey {
         onEnded(first, found, null, count);
         for (String endpoint : others) {
             protocol.probe(endpoint, question)
-                    .whenComplete((reply, thrown) ->
+                    .whenComplete((reply, thrown) -> {
+                        Failure failure = thrown == null ? null : protocol.failureOf(thrown);
+                        if (failure != null && failure.kind() == Failure.Kind.SILENT) {
                             onEnded(
                                     endpoint,
-                                    thrown == null ? null : protocol.failureOf(thrown).cluster(),
+                                    earlier.identified.get(endpoint),
+                                    earlier.unchecked.get(endpoint),
+                                    count);
+                        } else {
+                            onEnded(
+                                    endpoint,
+                                    failure == null ? null : failure.cluster(),
                                     reply,
-                                    count));
+                                    count);
+                        }
+                    });
         }
         return result;
     }

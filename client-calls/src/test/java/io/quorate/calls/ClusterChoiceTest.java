@@ -40,6 +40,9 @@ class ClusterChoiceTest implements ClusterChoice.Protocol {
     /** The nodes that know no check. */
     private final Map<String, ClusterChoice.Unchecked> older = new HashMap<>();
 
+    /** How the call of an endpoint without a node ends. */
+    private Failure.Kind noAnswer = Failure.Kind.BROKEN;
+
     private List<String> endpoints = List.of("a", "b", "c");
     private final List<String> warnings = new ArrayList<>();
     private long millis = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli();
@@ -106,8 +109,7 @@ class ClusterChoiceTest implements ClusterChoice.Protocol {
     @Override
     public Failure failureOf(Throwable thrown) {
         Refused refused = (Refused) FutureFailure.of(thrown);
-        Failure.Kind kind =
-                refused.cluster == null ? Failure.Kind.BROKEN : Failure.Kind.OTHER_CLUSTER;
+        Failure.Kind kind = refused.cluster == null ? noAnswer : Failure.Kind.OTHER_CLUSTER;
         return new Failure(kind, "", false, true, "", refused.cluster, refused);
     }
 
@@ -136,6 +138,20 @@ class ClusterChoiceTest implements ClusterChoice.Protocol {
 
         assertThat(call("a")).contains("a to cluster staging", "b to cluster shop");
         assertThat(call("b")).contains("different clusters");
+    }
+
+    @Test
+    void aTieOutlastsALateAnswerButNotTheEndOfANode() {
+        found("staging", "other", "a");
+        found("shop", "own", "b");
+        assertThat(call("a")).contains("different clusters");
+
+        nodes.remove("b");
+        noAnswer = Failure.Kind.SILENT;
+        assertThat(call("a")).contains("a to cluster staging", "b to cluster shop");
+
+        noAnswer = Failure.Kind.BROKEN;
+        assertThat(call("a")).isEqualTo("served");
     }
 
     @Test
