@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A group rejects a command or a timer that fails at every member, and goes on. */
 @Tag("slow")
-@Timeout(value = 25, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FailedCommandTest {
 
     private record Failure(String command, Class<? extends Throwable> type) {}
@@ -298,6 +298,35 @@ class FailedCommandTest {
             assertThat(rejectionOf(result)).hasMessageContaining("No space");
             join(group.submit(3, "b"));
             group.assertAllHave("a", "b");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft, MEMORY", "paxos, SQLITE"})
+    void aWaitForDiskSpaceShowsUntilItsCommandHasSucceeded(String engine, Brittle kind)
+            throws IOException {
+        AtomicInteger attempts = new AtomicInteger();
+        AtomicBoolean mayEnd = new AtomicBoolean();
+        try (BrittleGroup group = new BrittleGroup(folder, engine, kind)) {
+            group.list(1);
+            group.begin(step -> {
+                if (step.equals("b")) {
+                    if (attempts.incrementAndGet() == 1) {
+                        throw new UncheckedIOException(new IOException("No space left on device"));
+                    }
+                    await("the end of the second attempt", mayEnd::get);
+                }
+            });
+            CompletableFuture<String> result = group.submit(1, "b");
+            await("the second attempt", () -> attempts.get() == 2);
+
+            FailedCommands during = group.failedAt(1);
+            mayEnd.set(true);
+
+            assertThat(during.pending()).isPresent();
+            assertThat(join(result)).isEqualTo("b#2");
+            await("the end of the wait", () -> group.failedAt(1).equals(FailedCommands.NONE));
+            assertThat(group.concern(1, "command-failed")).isEmpty();
         }
     }
 

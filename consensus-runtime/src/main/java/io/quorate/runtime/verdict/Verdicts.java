@@ -213,7 +213,7 @@ public final class Verdicts implements AutoCloseable {
     /** As {@link io.quorate.api.GroupAdmin#failedCommands}. */
     public FailedCommands failedCommands() {
         Optional<Rejection> last = Optional.ofNullable(lastRejection);
-        Optional<Wait> waiting = Optional.ofNullable(wait);
+        Optional<Wait> waiting = Optional.ofNullable(currentWait());
         return new FailedCommands(
                 last.map(Rejection::count).orElse(0L),
                 last.map(each -> each.verdict.failure()),
@@ -226,8 +226,20 @@ public final class Verdicts implements AutoCloseable {
         return standing.awaitsVerdict();
     }
 
+    /**
+     * A retry that succeeds causes no review, so only the state's position shows the wait's end.
+     */
+    private @Nullable Wait currentWait() {
+        Wait last = wait;
+        return last != null
+                        && last.reason() == Wait.Reason.SHORTAGE
+                        && last.failed().step().position() <= standing.position()
+                ? null
+                : last;
+    }
+
     public List<Concern> concerns() {
-        Wait waiting = wait;
+        Wait waiting = currentWait();
         Rejection last = lastRejection;
         if (waiting != null) {
             return List.of(waiting.concernOf(self));
@@ -353,7 +365,7 @@ public final class Verdicts implements AutoCloseable {
         if (isRunning) {
             wait = waitIn(hearing);
             lacksVerdicts = !standing.permit().isInformed() && hearing.isBeyond(standing.known());
-            standing.setAwaitsVerdict(wait != null);
+            standing.setAwaitsVerdict(wait != null && !isBetweenTrials());
             compactIfDue();
             poll(hearing);
         }
@@ -576,7 +588,7 @@ public final class Verdicts implements AutoCloseable {
     private boolean forceNow(long position) {
         Docket own = standing.known();
         Trial open = trial;
-        Wait waiting = wait;
+        Wait waiting = currentWait();
         if (waiting == null || waiting.failed().step().position() != position) {
             if (own.verdicts.stream().anyMatch(each -> each.step().position() == position)) {
                 return true;
@@ -596,7 +608,7 @@ public final class Verdicts implements AutoCloseable {
         }
 
         Hearing hearing = new Hearing(engine().status(), peers);
-        if (!hearing.others(this::isBeingAsked).isEmpty()) {
+        if (isBetweenTrials() || !hearing.others(this::isBeingAsked).isEmpty()) {
             return false;
         }
         List<NodeId> silent = hearing.silent();
@@ -624,6 +636,10 @@ public final class Verdicts implements AutoCloseable {
         return new ConsensusError.Invalid(problem).asException();
     }
 
+    private boolean isBetweenTrials() {
+        return trial == null && standing.known().report == null;
+    }
+
     private @Nullable Wait waitIn(Hearing hearing) {
         Docket own = standing.known();
         Trial open = trial;
@@ -635,7 +651,9 @@ public final class Verdicts implements AutoCloseable {
                     : new Wait(own.report.verdict(), Wait.Reason.OLDER, older);
         }
         if (open == null) {
-            return null;
+            // A shortage lasts while its command is tried again.
+            Wait last = currentWait();
+            return last != null && last.reason() == Wait.Reason.SHORTAGE ? last : null;
         }
         if (open.failure.isShortage()) {
             return new Wait(open.proposed, Wait.Reason.SHORTAGE, List.of());
