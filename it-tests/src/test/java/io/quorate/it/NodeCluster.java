@@ -61,6 +61,17 @@ final class NodeCluster implements AutoCloseable {
         return stage.toCompletableFuture().join();
     }
 
+    /** Makes a node the leader. One transfer gives up after an election timeout. */
+    static void lead(Replica replica, int leader) {
+        Polling.await(
+                "node " + leader + " to lead",
+                () ->
+                        join(
+                                replica.admin()
+                                        .transferLeadership(NodeId.of(leader))
+                                        .handle((done, failure) -> failure == null)));
+    }
+
     Path folder(int id) {
         return folder.resolve("node-" + id);
     }

@@ -10,6 +10,7 @@ import io.quorate.api.Codec;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.SubmitLimits;
@@ -89,6 +90,31 @@ class SubmitTest {
 
         assertThat(results.stream().map(SubmitTest::join).map(Integer::valueOf).sorted())
                 .containsExactlyElementsOf(IntStream.rangeClosed(1, 600).boxed().toList());
+    }
+
+    /** The follower takes a position from its own outcome, but the result from the leader's. */
+    @Test
+    void aFollowerWithoutRoomForItsOwnResultsStillTellsTheirPositions() throws IOException {
+        create(builder -> builder);
+        ReplicaGroup.Journal wordy =
+                new ReplicaGroup.Journal() {
+                    @Override
+                    protected String execute(String command) {
+                        return super.execute(command) + " ".repeat(9 << 20);
+                    }
+                };
+        group.start(1, 2);
+        group.start(3, wordy);
+        NodeCluster.lead(group.replica(1), 1);
+        TypedReplica<String, String> follower = group.replica(3).typed(wordy);
+
+        List<CompletionStage<Positioned<String>>> calls =
+                IntStream.range(0, 12).mapToObj(i -> follower.submitWithPosition("c" + i)).toList();
+
+        List<Positioned<String>> results = calls.stream().map(SubmitTest::join).toList();
+        assertThat(results.stream().map(result -> Integer.valueOf(result.value().strip())))
+                .containsExactlyInAnyOrderElementsOf(IntStream.rangeClosed(1, 12).boxed().toList());
+        assertThat(results.stream().map(Positioned::position)).doesNotHaveDuplicates();
     }
 
     @ParameterizedTest

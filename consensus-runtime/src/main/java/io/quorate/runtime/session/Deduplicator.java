@@ -90,7 +90,6 @@ final class Deduplicator {
         this.keys =
                 new IdempotencyKeys(rows, outcome -> !areRowsCompared && kept.mayWithhold(outcome));
         this.callers = new CallerSessions(sessions, rows);
-
         this.context = new ReplicatedContext(machine, rows, this::timeMillis);
     }
 
@@ -397,7 +396,7 @@ final class Deduplicator {
         boolean hasEndedEarly =
                 !results.isEmpty()
                         && results.size() < decisions.size()
-                        && ShortBatch.bytesOf(results) + ShortBatch.withheldBytes() >= bytesMax;
+                        && ShortBatch.reaches(ShortBatch.bytesOf(results), bytesMax);
         Invariant.check(
                 results.size() == decisions.size() || hasEndedEarly,
                 "the state machine returned %d results for %d decisions from position %d on",

@@ -111,7 +111,7 @@ final class DurableSessions implements StateMachine {
                                 (own, bytesMax) -> context.execute(own, bytesMax, this::execute)));
                 bytes += results.getLast().size();
             } while (results.size() < decisions.size()
-                    && bytes + ShortBatch.withheldBytes() < ShortBatch.RESULT_BYTES_MAX
+                    && !ShortBatch.reaches(bytes, ShortBatch.RESULT_BYTES_MAX)
                     && !endsBefore(decisions, results.size()));
             CommandBoundary.reach();
         } catch (ConsensusException e) {

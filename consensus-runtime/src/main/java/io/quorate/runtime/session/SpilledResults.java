@@ -3,8 +3,8 @@ package io.quorate.runtime.session;
 import io.quorate.api.Bytes;
 import io.quorate.api.support.Spool;
 import io.quorate.api.support.SpoolFolder;
+import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -24,11 +24,11 @@ final class SpilledResults {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpilledResults.class);
 
-    /** A file only grows, and is deleted with the last of its results. */
     private static final long FILE_BYTES = 1 << 30;
 
     private static final int FILES_MAX = 4;
 
+    /** A file only grows, and is deleted with the last of its results. */
     private static final class File {
         final Spool spool;
         int results;
@@ -40,6 +40,7 @@ final class SpilledResults {
 
     private record Place(File file, long offset, int size) {}
 
+    private final long fileBytes;
     private final Map<Long, NavigableMap<Long, Place>> bySession = new HashMap<>();
     private SpoolFolder folder = SpoolFolder.NONE;
     private @Nullable File newest;
@@ -47,6 +48,14 @@ final class SpilledResults {
 
     /** Whether the last result was lost, so that a burst is logged once. */
     private boolean isLosing;
+
+    SpilledResults() {
+        this(FILE_BYTES);
+    }
+
+    SpilledResults(long fileBytes) {
+        this.fileBytes = fileBytes;
+    }
 
     synchronized void setFolder(SpoolFolder spools) {
         folder = spools;
@@ -68,9 +77,10 @@ final class SpilledResults {
 
     private Place write(Bytes result) throws IOException {
         File file = newest;
-        if (file == null || file.spool.size() >= FILE_BYTES) {
+        if (file == null || file.spool.size() >= fileBytes) {
             if (files == FILES_MAX) {
-                throw new IOException("the unread results fill " + FILES_MAX + " GiB");
+                throw new IOException(
+                        "the unread results fill " + FILES_MAX * fileBytes + " bytes");
             }
             file = new File(folder.during(Spool::new));
             newest = file;
@@ -107,10 +117,10 @@ final class SpilledResults {
         if (place == null) {
             return Optional.empty();
         }
-        try (InputStream in = place.file.spool.open()) {
+        try (DataInputStream in = new DataInputStream(place.file.spool.open())) {
             byte[] result = new byte[place.size];
             in.skipNBytes(place.offset);
-            in.readNBytes(result, 0, result.length);
+            in.readFully(result);
             return Optional.of(Bytes.wrap(result));
         } catch (IOException e) {
             onLost(e);

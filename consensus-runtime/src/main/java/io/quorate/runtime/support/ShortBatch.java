@@ -85,10 +85,10 @@ public final class ShortBatch {
         }
     }
 
-    /** What {@link #onWithheld} has counted for this thread's batch. */
-    public static long withheldBytes() {
+    /** Whether results of this size reach a limit, with those that the batch has withheld. */
+    public static boolean reaches(long bytes, long bytesMax) {
         ShortBatch batch = CURRENT.get();
-        return batch == null ? 0 : batch.withheldBytes;
+        return bytes + (batch == null ? 0 : batch.withheldBytes) >= bytesMax;
     }
 
     /**
@@ -106,9 +106,7 @@ public final class ShortBatch {
             more = step.apply(decisions.subList(results.size(), decisions.size()));
             results.addAll(more);
             bytes += bytesOf(more);
-        } while (!more.isEmpty()
-                && results.size() < decisions.size()
-                && bytes + withheldBytes() < bytesMax);
+        } while (!more.isEmpty() && results.size() < decisions.size() && !reaches(bytes, bytesMax));
         return results;
     }
 

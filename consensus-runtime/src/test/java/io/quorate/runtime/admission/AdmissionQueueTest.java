@@ -76,6 +76,17 @@ class AdmissionQueueTest {
     }
 
     @Test
+    void fewAttemptsBeginWhileResultsAreLarge() {
+        for (int i = 0; i < 100; i++) {
+            queue.onResult(3 << 20);
+        }
+
+        pass(20, 1);
+
+        assertThat(begun).containsExactly(0, 1, 2);
+    }
+
+    @Test
     void attemptsWaitInTheirOrderUntilTheGateWakesThem() {
         isGateOpen = false;
         pass(2, 1);

@@ -141,6 +141,25 @@ class IdempotencyKeysTest {
     }
 
     @Test
+    void aKeyWithoutRoomLosesItsLargeResultButItsCommandRunsOnce() {
+        Bytes large = Bytes.wrap(new byte[Math.toIntExact(Runtime.getRuntime().maxMemory() / 64)]);
+        SessionCommand.Key key = new SessionCommand.Key(1, KEYS_MAX, Bytes.utf8("k"));
+        KeyHeap ofOthers = new KeyHeap(false);
+        ofOthers.set(Runtime.getRuntime().maxMemory());
+        try {
+            assertThat(keys.executeOnce(key, Bytes.EMPTY, 0, () -> large).size())
+                    .isEqualTo(large.size());
+
+            Bytes repeated = keys.executeOnce(key, Bytes.EMPTY, 0, () -> Bytes.utf8("again"));
+
+            assertThat(repeated.size()).isEqualTo(KeptResults.ABSENT.size());
+        } finally {
+            ofOthers.detach();
+            keys.clear();
+        }
+    }
+
+    @Test
     void noLimitExceedsTheHeap() {
         keys.load(new UsedKey(Bytes.wrap(new byte[36]), 1, 0, Bytes.wrap(new byte[1_906])).pack());
         SubmitLimits chosen = SubmitLimits.DEFAULT.withKeys(Duration.ofHours(1), 3_000_000);

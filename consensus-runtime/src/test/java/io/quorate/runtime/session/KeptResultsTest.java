@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Codec;
 import io.quorate.api.Decision;
+import io.quorate.api.DurableStateMachine;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TypedStateMachine;
@@ -21,6 +22,8 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -58,7 +61,7 @@ class KeptResultsTest {
     }
 
     /** The same, on plain bytes. */
-    private final class Plain implements StateMachine {
+    private class Plain implements StateMachine {
         private long position;
 
         @Override
@@ -87,6 +90,22 @@ class KeptResultsTest {
 
         @Override
         public void close() {}
+    }
+
+    /** The same, with commits. */
+    private final class Durable extends Plain implements DurableStateMachine {
+        @Override
+        public Bytes execute(Decision decision) {
+            return apply(List.of(decision)).getFirst();
+        }
+
+        @Override
+        public void commit(long committed, Map<Bytes, Optional<Bytes>> sessionRows) {}
+
+        @Override
+        public Map<Bytes, Bytes> sessionRows() {
+            return Map.of();
+        }
     }
 
     private int executed;
@@ -207,6 +226,13 @@ class KeptResultsTest {
                 .as("at the replica that has spilled it")
                 .isEqualTo(KeptResults.WAITING);
 
+        machine.apply(
+                List.of(next(SessionCommand.Call.acknowledgement(START, session, 3).encode())));
+        machine.restore(position, new ByteArrayInputStream(saved.toByteArray()));
+        assertThat(outcomeOf(call(START, session, 3, 0, 10 * MIB)).encode())
+                .as("once that has freed it")
+                .isEqualTo(KeptResults.ABSENT);
+
         machine = ReplicaSessions.withSessions(new Typed());
         machine.restore(position, new ByteArrayInputStream(saved.toByteArray()));
 
@@ -233,6 +259,20 @@ class KeptResultsTest {
         assertThat(folder).isEmptyDirectory();
     }
 
+    @Test
+    void resultsBeyondTheLastFileAreLostUntilOneIsFree() {
+        SpilledResults spilled = new SpilledResults(1);
+        for (int sequence = 1; sequence <= 5; sequence++) {
+            spilled.put(1, sequence, DATA.slice(sequence, 100));
+        }
+        assertThat(spilled.contains(1, 5)).isFalse();
+
+        assertThat(spilled.take(1, 4)).contains(DATA.slice(4, 100));
+        spilled.put(1, 6, DATA.slice(6, 100));
+
+        assertThat(spilled.take(1, 6)).contains(DATA.slice(6, 100));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aReplayHoldsFewResultsAtATime(boolean isTyped) {
@@ -249,6 +289,16 @@ class KeptResultsTest {
 
         ShortBatch.replay(machine, log.subList(4, 40));
         assertThat(executed).isEqualTo(40);
+    }
+
+    @Test
+    void aCommitOfAStateOnDiskHasFewResults() {
+        machine = ReplicaSessions.withSessions(new Durable());
+        Bytes large = Codec.LONG.encode(3L * MIB);
+
+        assertThat(Holding.apply(machine, List.of(next(large), next(large), next(large))).results())
+                .hasSize(2);
+        assertThat(executed).isEqualTo(2);
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
@@ -38,6 +39,15 @@ record MistakeSearch(Class<?> test, Path sources, int worlds, List<String> reloa
     /** A search for mistakes in the host and the engines. */
     MistakeSearch(Class<?> test, Path sources, int worlds) {
         this(test, sources, worlds, HOST_AND_USERS);
+    }
+
+    /** This search, for worlds with remote clients. */
+    MistakeSearch withTheClient() {
+        return new MistakeSearch(
+                test,
+                sources,
+                worlds,
+                Stream.concat(Stream.of("io.quorate.client."), reloaded.stream()).toList());
     }
 
     /** This search, for mistakes in the package that all others use. */

@@ -9,7 +9,6 @@ import io.quorate.testing.soak.Seeded;
 import io.quorate.testing.soak.Seeds;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -26,17 +25,7 @@ class PressureWorldsTest {
     private static final int WORLDS = WorldRange.size("quorate.remote.worlds", 4, 100);
     private static final String RUNTIME = "consensus-runtime/src/main/java/io/quorate/runtime/";
     private static final MistakeSearch SEARCH =
-            new MistakeSearch(
-                    PressureWorldsTest.class,
-                    Path.of("../.."),
-                    12,
-                    List.of(
-                            "io.quorate.client.",
-                            "io.quorate.runtime.",
-                            "io.quorate.testkit.",
-                            "io.quorate.raft.",
-                            "io.quorate.paxos.",
-                            "io.quorate.simulation."));
+            new MistakeSearch(PressureWorldsTest.class, Path.of("../.."), 12).withTheClient();
 
     @Test
     @Seeded

@@ -7,7 +7,6 @@ import io.quorate.simulation.remote.RemoteWorld;
 import io.quorate.testing.soak.Seeded;
 import io.quorate.testing.soak.Seeds;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -27,17 +26,7 @@ class RemoteWorldsTest {
     private static final String CLIENT = "consensus-client/src/main/java/io/quorate/client/group/";
     private static final String RUNTIME = "consensus-runtime/src/main/java/io/quorate/runtime/";
     private static final MistakeSearch SEARCH =
-            new MistakeSearch(
-                    RemoteWorldsTest.class,
-                    Path.of("../.."),
-                    300,
-                    List.of(
-                            "io.quorate.client.",
-                            "io.quorate.runtime.",
-                            "io.quorate.testkit.",
-                            "io.quorate.raft.",
-                            "io.quorate.paxos.",
-                            "io.quorate.simulation."));
+            new MistakeSearch(RemoteWorldsTest.class, Path.of("../.."), 300).withTheClient();
 
     @Test
     @Seeded
