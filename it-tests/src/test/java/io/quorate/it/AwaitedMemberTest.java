@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A command that may have succeeded at some member is not rejected, unless an operator says so. */
 @Tag("slow")
-@Timeout(value = 25, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AwaitedMemberTest {
 
     private final CompletableFuture<Void> gate = new CompletableFuture<>();

@@ -152,7 +152,7 @@ final class BrittleGroup implements AutoCloseable {
     }
 
     void lead(int id) {
-        join(replica(id).admin().transferLeadership(NodeId.of(id)));
+        NodeCluster.lead(replica(id), id);
     }
 
     FailedCommands failedAt(int id) {

@@ -105,6 +105,7 @@ final class DiskGroup implements AutoCloseable {
         return ReplicaNode.builder(NodeId.of(id), members, log(id))
                 .transport("inmemory")
                 .storageSettings(ReplicaGroup.SMALL_SEGMENTS)
+                .limits(SubmitLimits.DEFAULT.withTimeout(NodeCluster.PATIENCE))
                 .start();
     }
 

@@ -10,6 +10,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
+import io.quorate.api.SubmitLimits;
 import io.quorate.api.support.OpenParts;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteGroup;
@@ -58,6 +59,7 @@ class FirstTimersTest {
     private ReplicaBuilder builder(int id, Holds state) {
         return Replica.builder(NodeId.of(id), MEMBERS, folder.resolve("node-" + id), state)
                 .engine("raft")
-                .transport("inmemory");
+                .transport("inmemory")
+                .limits(SubmitLimits.DEFAULT.withTimeout(NodeCluster.PATIENCE));
     }
 }

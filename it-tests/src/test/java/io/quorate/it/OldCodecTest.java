@@ -140,7 +140,7 @@ class OldCodecTest {
 
     private void lead(int id) {
         join(group.replica(id).read(() -> 0));
-        join(group.replica(id).admin().transferLeadership(NodeId.of(id)));
+        NodeCluster.lead(group.replica(id), id);
         Polling.await("the leadership", () -> group.replica(id).engine().status().leading());
         // A replica that knows no leader refuses a proposal for that reason, without a check.
         for (int member : tills.keySet()) {

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonParser;
 import io.quorate.api.Bytes;
-import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
@@ -44,7 +43,7 @@ class SalvageAtTest {
             group.commandsAt(3);
             join(group.replica(3).admin().snapshot());
             submit(group, "c");
-            join(group.replica(1).admin().transferLeadership(NodeId.of(1)));
+            NodeCluster.lead(group.replica(1), 1);
             group.stop(3);
             long afterD = submit(group, "d");
             submit(group, "e");

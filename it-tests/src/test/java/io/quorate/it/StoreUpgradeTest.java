@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Codec;
-import io.quorate.api.NodeId;
 import io.quorate.api.StateComparison;
 import io.quorate.api.TransactionalStateMachine;
 import io.quorate.store.rocksdb.KeyValues;
@@ -89,7 +88,7 @@ class StoreUpgradeTest {
             group.use(with(first, "ALTER TABLE t ADD COLUMN y"));
             restart(group, 1);
             restart(group, 2);
-            join(group.replica(1).admin().transferLeadership(NodeId.of(1)));
+            NodeCluster.lead(group.replica(1), 1);
             assertThat(group.submit(1, "INSERT INTO t (x) VALUES (2)")).isEqualTo("false");
             group.stop(3);
             assertThat(group.submit(1, "INSERT INTO t (x) VALUES (3)")).isEqualTo("false");

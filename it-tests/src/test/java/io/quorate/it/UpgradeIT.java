@@ -1,6 +1,7 @@
 package io.quorate.it;
 
 import static io.quorate.it.NodeCluster.join;
+import static io.quorate.it.NodeCluster.lead;
 import static io.quorate.it.Polling.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -328,16 +329,6 @@ class UpgradeIT {
         for (int group = 0; group < GroupsProcess.GROUPS; group++) {
             lead(node.replica(group), 1 + (group + round) % 2);
         }
-    }
-
-    private static void lead(Replica replica, int leader) {
-        await(
-                "node " + leader + " to lead",
-                () ->
-                        join(
-                                replica.admin()
-                                        .transferLeadership(NodeId.of(leader))
-                                        .handle((done, failure) -> failure == null)));
     }
 
     private static void loadBoth(Process old, GroupsProcess beside, int loadsBefore)

@@ -9,6 +9,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.ReplicaNode;
+import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedStateMachine;
 import io.quorate.api.support.OpenParts;
 import io.quorate.cli.Cli;
@@ -17,6 +18,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +31,10 @@ final class Application implements AutoCloseable {
 
     private static final int NODES_MAX = 4;
     static final Map<String, String> SMALL_SEGMENTS = Map.of("segment_bytes", "1MiB");
+
+    /** The first command also waits for the bootstrap and the election. */
+    private static final SubmitLimits PATIENT =
+            SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1));
 
     private final Path folder;
     private final List<Integer> ports;
@@ -61,6 +67,7 @@ final class Application implements AutoCloseable {
         return Replica.builder(NodeId.of(node), members(members), data(node), new Counter())
                 .engine("raft")
                 .transport("grpc", Map.of("reconnect_max", "200ms"))
+                .limits(PATIENT)
                 .storage("wal", SMALL_SEGMENTS);
     }
 
@@ -79,6 +86,7 @@ final class Application implements AutoCloseable {
                 ReplicaNode.builder(NodeId.of(node), members(members), data(node))
                         .engine("raft")
                         .transport("grpc", Map.of("reconnect_max", "200ms"))
+                        .limits(PATIENT)
                         .storageSettings(SMALL_SEGMENTS)
                         .admin(adminPort(node))
                         .start();

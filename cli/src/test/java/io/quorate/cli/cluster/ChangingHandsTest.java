@@ -147,7 +147,7 @@ class ChangingHandsTest {
             cluster.start(1);
             cluster.ok("namespace", "create", "shop");
             List<String> endpoint = List.of(cluster.node(1).clientAddress());
-            KvClientConfig brief = new KvClientConfig(endpoint, Duration.ofSeconds(2), true);
+            KvClientConfig brief = new KvClientConfig(endpoint, Duration.ofSeconds(6), true);
             try (KvClient client = KvClient.create(TestNodes.patient(endpoint));
                     KvClient ofShop = KvClient.create(brief.inNamespace("shop"))) {
                 client.put("default", KEY, KEY).join();

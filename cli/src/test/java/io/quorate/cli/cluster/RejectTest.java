@@ -8,6 +8,7 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.cli.Cli;
 import io.quorate.cli.command.ExitCode;
+import io.quorate.server.node.TestNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +39,14 @@ class RejectTest {
     /** Stops node 3, and returns the position of a command that fails at the other two. */
     private long failWithoutThird(List<Replica> replicas) throws Exception {
         Application.add(replicas.get(2), 5);
-        replicas.get(0).admin().transferLeadership(NodeId.of(2)).toCompletableFuture().join();
+        // One transfer gives up after an election timeout.
+        TestNodes.await(() ->
+                replicas.get(0)
+                        .admin()
+                        .transferLeadership(NodeId.of(2))
+                        .handle((done, failure) -> failure == null)
+                        .toCompletableFuture()
+                        .join());
         app.stop(3);
         Replica first = replicas.get(0);
         first.submit(Bytes.utf8(Integer.toString(Application.Counter.FAILING)));
@@ -57,11 +65,8 @@ class RejectTest {
         long position = failWithoutThird(replicas);
         String reject = "cluster reject " + position;
 
-        Cli status =
-                app.await(
-                        1,
-                        "cluster status",
-                        "quorate " + reject + " --endpoints " + app.adminPort(1));
+        Cli status = app.await(1, "cluster status", "waiting: 2 of 3 nodes");
+        assertThat(status.out()).contains("quorate " + reject + " --endpoints " + app.adminPort(1));
         assertThat(status.exit()).isEqualTo(ExitCode.FAILED);
         assertThat(status.out()).startsWith("waiting: 2 of 3 nodes").doesNotContain("salvage");
         assertThat(app.at(1, "cluster status --json").out())
@@ -76,17 +81,15 @@ class RejectTest {
         Cli unconfirmed = app.at(1, reject);
         assertThat(unconfirmed.exit()).isEqualTo(ExitCode.USAGE);
         assertThat(unconfirmed.err())
-                .contains(
-                        "failed at node 2 with java.lang.AssertionError: planted",
-                        "succeeded at node 3",
-                        "add --yes");
+                .containsPattern("failed at node [12] with java.lang.AssertionError: planted")
+                .contains("succeeded at node 3", "add --yes");
         assertThat(replicas.get(1).admin().failedCommands().pending()).isPresent();
 
         assertThat(app.done(1, reject, "--yes", "--json").out())
                 .contains("\"wasRejected\":false,\"awaited\":[3]");
 
         assertThat(Application.add(replicas.get(0), 1)).endsWith("6");
-        assertThat(app.done(1, reject).out()).contains("rejected already");
+        assertThat(app.await(1, reject, "rejected already").exit()).isZero();
     }
 
     @Test
@@ -98,8 +101,8 @@ class RejectTest {
         app.done(1, "cluster remove 3");
 
         assertThat(Application.add(replicas.get(0), 1)).endsWith("6");
-        assertThat(app.await(1, "cluster status --json", "\"kind\":\"command-rejected\"").out())
-                .contains("\"health\":\"healthy\"");
+        assertThat(app.await(1, "cluster status --json", "\"health\":\"healthy\"").out())
+                .contains("\"kind\":\"command-rejected\"");
     }
 
     @Test

@@ -478,7 +478,10 @@ class ClientPortTest {
 
     @Test
     void burstOfLargeResultsWaitsForAcknowledgements() throws InterruptedException {
-        GroupCaller caller = start(Map.of());
+        GroupCaller caller =
+                start(
+                        builder(tally, Map.of())
+                                .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1))));
         String session = caller.open();
         for (int sequence = 1; sequence <= 8; sequence++) {
             caller.submit(command("pad 4000000", session, sequence).setAcknowledged(sequence - 1));

@@ -115,9 +115,9 @@ class SignupsTest {
         growToThree();
         for (int id = 1; id <= 3; id++) {
             submit(id, id + "@example.com");
- stop(id);
- start(id, members, new SignupsWithDomains(file(id)));
-            }
+            stop(id);
+            start(id, members, new SignupsWithDomains(file(id)));
+        }
 
         SignupsWithDomains last = (SignupsWithDomains) nodes.get(3).signups;
         last.store.migrated().toCompletableFuture().join();

@@ -129,8 +129,10 @@ class FoundingTest {
             nodes.start(1);
             nodes.start(2);
 
-            assertThat(awaitConcern(nodes, 1, "founding").getProblem())
-                    .contains("waits for the nodes [3]");
+            await(() ->
+                    concern(nodes, 1, "founding")
+                            .filter(each -> each.getProblem().contains("waits for the nodes [3]"))
+                            .isPresent());
             assertThat(nodes.leader()).isZero();
         }
     }
