@@ -186,8 +186,10 @@ public final class SqliteStore implements TransactionalStore<Connection> {
      * Wait with a timeout, since a migration may also be too large for the log.
      */
     public CompletionStage<Void> migrated() {
+        CompletableFuture<Void> last = migrated;
         // On another thread, since the replica's own would wait for whatever depends on it.
-        return migrated.whenCompleteAsync((done, failed) -> {}).minimalCompletionStage();
+        return (last.isDone() ? last : last.whenCompleteAsync((done, failed) -> {}))
+                .minimalCompletionStage();
     }
 
     /**

@@ -65,6 +65,7 @@ class MigrationsTest {
             assertThat(pending.stream().map(script::upgrade)).containsOnly("");
 
             migrated.get();
+            assertThat(store.migrated().toCompletableFuture()).isCompleted();
             assertThat(script.ask("SELECT group_concat(x, ' ') FROM t")).isEqualTo("1.1; 2 10");
             assertThat(script.call(db -> Migrations.hasRun(db, "2.0"))).isEqualTo("true");
         }
