@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * While its answer is late, small probes ask after it, so that it fails soon if it or its answer
  * was lost. Thread-safe.
  *
- * <p>After a timeout, calls take the other channel for a while. The log of any group for a member
- * that falls behind may fill the channel for messages, and the two channels share a link fairly.
- *
  * <p>Invariant: a handler runs at most once for a call, although the transport may duplicate it. A
  * call names the boot of its receiver, and that boot remembers which calls it has served.
  */
@@ -48,9 +45,6 @@ public final class ForwardedCalls implements AutoCloseable {
 
     /** The wait for the first probe, beyond two round trips. It doubles with each probe. */
     private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
-    /** How long small calls avoid the channel for messages, after one has timed out there. */
-    private static final long DETOUR_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** Serves calls on a thread of the transport, and must not block. */
     public interface Handler {
@@ -88,7 +82,6 @@ public final class ForwardedCalls implements AutoCloseable {
         final long sentNanos;
         final long timeoutNanos;
         final BooleanSupplier isObsolete;
-        Channel channel = Channel.MESSAGES;
         int probes;
 
         Call(int bytes, long sentNanos, long timeoutNanos, BooleanSupplier isObsolete) {
@@ -113,13 +106,9 @@ public final class ForwardedCalls implements AutoCloseable {
         final Map<Long, Call> open = new LinkedHashMap<>();
         long checkedNanos;
 
-        /** Until when small calls take the channel for bulk data. */
-        long detourEndNanos;
-
-        Outgoing(NodeId to, Connection connection, long nowNanos) {
+        Outgoing(NodeId to, Connection connection) {
             this.to = to;
             this.connection = connection;
-            this.detourEndNanos = nowNanos;
         }
     }
 
@@ -206,7 +195,7 @@ public final class ForwardedCalls implements AutoCloseable {
         if (present.isEmpty()) {
             return null;
         }
-        peer = outgoing.computeIfAbsent(to, node -> new Outgoing(node, present.get(), now));
+        peer = outgoing.computeIfAbsent(to, node -> new Outgoing(node, present.get()));
         peer.checkedNanos = now;
         return peer;
     }
@@ -236,22 +225,17 @@ public final class ForwardedCalls implements AutoCloseable {
         long number = ++lastNumber;
         peer.open.put(number, call);
         openBytes += call.bytes;
-        call.channel =
-                call.sentNanos - peer.detourEndNanos < 0
-                        ? Channel.BULK
-                        : link.channelOf(HEADER_BYTES + call.bytes);
-        actions.add(() -> send(call.channel, peer, number, ended, request));
+        actions.add(() -> send(peer, number, ended, request));
         if (!isPolling) {
             isPolling = true;
             host.poll(this::poll);
         }
     }
 
-    private void send(Channel channel, Outgoing peer, long number, long ended, Bytes request) {
+    private void send(Outgoing peer, long number, long ended, Bytes request) {
         ByteBuffer body = ByteBuffer.allocate(HEADER_BYTES + request.size());
         request.copyTo(body.putLong(peer.connection.boot()).putLong(ended));
         link.send(
-                channel,
                 peer.to,
                 ForwardLink.Kind.COMMAND,
                 Run.of(host.boot(), number, Bytes.wrap(body.array())));
@@ -264,7 +248,7 @@ public final class ForwardedCalls implements AutoCloseable {
             for (NodeId node : List.copyOf(outgoing.keySet())) {
                 Outgoing peer = connected(node, now, actions);
                 if (peer != null) {
-                    peer.open.values().removeIf(call -> giveUp(peer, call, now, actions));
+                    peer.open.values().removeIf(call -> giveUp(call, now, actions));
                     probeLate(peer, now, actions);
                 }
             }
@@ -276,13 +260,10 @@ public final class ForwardedCalls implements AutoCloseable {
         actions.forEach(Runnable::run);
     }
 
-    private boolean giveUp(Outgoing peer, Call call, long now, List<Runnable> actions) {
+    private boolean giveUp(Call call, long now, List<Runnable> actions) {
         boolean isLate = now - call.sentNanos >= call.timeoutNanos;
         if (!isLate && !call.isObsolete.getAsBoolean()) {
             return false;
-        }
-        if (isLate) {
-            peer.detourEndNanos = call.channel == Channel.MESSAGES ? now + DETOUR_NANOS : now;
         }
         openBytes -= call.bytes;
         fail(
@@ -298,7 +279,8 @@ public final class ForwardedCalls implements AutoCloseable {
             if (now - call.sentNanos >= waitNanos << call.probes) {
                 call.probes++;
                 Run probe = Run.of(host.boot(), number, Bytes.EMPTY);
-                actions.add(() -> link.send(call.channel, peer.to, ForwardLink.Kind.PROBE, probe));
+                Channel channel = link.channelOf(HEADER_BYTES + call.bytes);
+                actions.add(() -> link.send(channel, peer.to, ForwardLink.Kind.PROBE, probe));
             }
         });
     }

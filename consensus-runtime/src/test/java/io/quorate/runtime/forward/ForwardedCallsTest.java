@@ -291,26 +291,6 @@ class ForwardedCallsTest {
     }
 
     @Test
-    void afterATimeoutCallsAndTheirProbesTakeTheOtherChannelForAWhile() {
-        CompletableFuture<Bytes> stuck = call("a");
-        pass(TIMEOUT_NANOS);
-        assertThat(wasSent(stuck)).isTrue();
-        travelling.clear();
-        channels.clear();
-
-        CompletableFuture<Bytes> detoured = call("b");
-        pass(TimeUnit.SECONDS.toNanos(1));
-        assertThat(channels).containsExactly(Channel.BULK, Channel.BULK);
-        deliverAll();
-        assertThat(detoured).isCompletedWithValue(Bytes.utf8("b"));
-
-        pass(TimeUnit.MINUTES.toNanos(1));
-        channels.clear();
-        assertThat(call("c")).isNotDone();
-        assertThat(channels).containsExactly(Channel.MESSAGES);
-    }
-
-    @Test
     void aCallEndsOnceItsReceiverNoLongerLeads() {
         AtomicBoolean isReplaced = new AtomicBoolean();
         CompletableFuture<Bytes> answer =

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A namespace's operations end under lasting conditions, also during an upgrade. */
 @Tag("slow")
@@ -79,6 +80,19 @@ class NamespaceOperationsTest {
         check(
                 new Plan("raft", NamespaceOperation.MOVE, LastingCondition.FOLLOWER_BEHIND, false),
                 158_777_470_378L);
+    }
+
+    /** The steps of the drain cross a link that the namespace's log fills. */
+    @ParameterizedTest
+    @ValueSource(longs = {854_071_123_436L, 17})
+    void aDrainEndsBesideASaturatedLink(long seed) throws IOException {
+        check(
+                new Plan(
+                        engine(seed),
+                        NamespaceOperation.DRAIN,
+                        LastingCondition.FOLLOWER_BEHIND,
+                        true),
+                seed);
     }
 
     private static String engine(long seed) {
