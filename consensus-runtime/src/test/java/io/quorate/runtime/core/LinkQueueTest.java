@@ -3,6 +3,8 @@ package io.quorate.runtime.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A sender with endless entries, on a link that delivers in order at a fixed rate. */
@@ -11,9 +13,13 @@ class LinkQueueTest {
     private static final int HEARTBEAT_TICKS = 10;
     private static final int QUEUE_TICKS = 3 * HEARTBEAT_TICKS;
 
-    private record Reply(long sequence, double tick, long bytes) {}
+    /** The longest round trip that the host reports. */
+    private static final int MEASURED_TICKS_MAX = 100;
+
+    private record Reply(LinkQueue to, long sequence, double tick, long bytes) {}
 
     private final LinkQueue queue = new LinkQueue(HEARTBEAT_TICKS);
+    private final List<LinkQueue> groups = new ArrayList<>(List.of(queue));
     private final ArrayDeque<Reply> replies = new ArrayDeque<>();
     private long now;
     private long sequence;
@@ -27,17 +33,23 @@ class LinkQueueTest {
             while (!replies.isEmpty() && replies.getFirst().tick <= now) {
                 Reply reply = replies.removeFirst();
                 delivered += reply.bytes;
-                queue.onReply(reply.sequence, now);
+                reply.to.onReply(reply.sequence, now);
             }
-            while (queue.hasRoom()) {
-                long bytes = Math.min(1 << 20, queue.messageBytesMax());
-                queue.onSent(++sequence, bytes, now, roundTripTicks + (int) queueTicks());
-                busyUntil =
-                        Math.max(busyUntil, (double) now) + (double) bytes / (double) bytesPerTick;
-                replies.addLast(new Reply(sequence, busyUntil + roundTripTicks, bytes));
+            for (LinkQueue group : groups) {
+                fill(group, bytesPerTick, roundTripTicks);
             }
         }
         return (double) delivered / ticks;
+    }
+
+    private void fill(LinkQueue group, long bytesPerTick, int roundTripTicks) {
+        while (group.hasRoom()) {
+            long bytes = Math.min(1 << 20, group.messageBytesMax());
+            int measuredTicks = Math.min(MEASURED_TICKS_MAX, roundTripTicks + (int) queueTicks());
+            group.onSent(++sequence, bytes, now, measuredTicks);
+            busyUntil = Math.max(busyUntil, (double) now) + (double) bytes / (double) bytesPerTick;
+            replies.addLast(new Reply(group, sequence, busyUntil + roundTripTicks, bytes));
+        }
     }
 
     private double queueTicks() {
@@ -57,6 +69,21 @@ class LinkQueueTest {
 
         assertThat(run(10_000, 1_000, 2)).isGreaterThan(950);
         assertThat(queueTicks()).isLessThan(2 * QUEUE_TICKS);
+    }
+
+    /** Each group takes the other's queue for the length of the link, up to the host's limit. */
+    @Test
+    void theQueueOfTwoGroupsIsBoundedByTheLongestRoundTrip() {
+        run(1_000, 1_000, 2);
+        groups.add(new LinkQueue(HEARTBEAT_TICKS));
+
+        double longestTicks = 0;
+        for (int i = 0; i < 30_000; i++) {
+            run(1, 1_000, 2);
+            longestTicks = Math.max(longestTicks, queueTicks());
+        }
+
+        assertThat(longestTicks).isLessThan(1.5 * (2 * MEASURED_TICKS_MAX + QUEUE_TICKS));
     }
 
     @Test
