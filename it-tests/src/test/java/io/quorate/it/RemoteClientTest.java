@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -247,6 +248,38 @@ class RemoteClientTest {
                                 .value())
                 .isEqualTo(2);
         assertThat(reader.upTo(written.position())).containsExactly("a=1", "b=2");
+    }
+
+    @Test
+    void queryLeavesAFollowerThatIsBehind() {
+        Replica leader = start(1, 1, 1 << 20, Map.of());
+        Replica follower = start(2, 2, 1 << 20, Map.of());
+        join(
+                leader.admin()
+                        .add(new Member(NodeId.of(2), addresses.get(1), "", Member.Role.LEARNER)));
+        RemoteGroup<String, Long> writer = connect(builder());
+        join(writer.submit("a"));
+        Semaphore release = new Semaphore(0);
+        try {
+            // The follower applies nothing while this read runs.
+            Supplier<Integer> hold =
+                    () -> {
+                        release.acquireUninterruptibly();
+                        return 0;
+                    };
+            Thread.startVirtualThread(() -> follower.read(hold));
+            await("the read to begin", release::hasQueuedThreads);
+            join(writer.submit("b"));
+            CompletionStage<Integer> local = follower.read(() -> 0);
+
+            RemoteGroup<String, Long> group =
+                    connect(RemoteClient.builder(port(2)).timeout(Duration.ofSeconds(10)));
+
+            assertThat(join(group.query(RemoteCounter.COUNT, null))).isEqualTo(2);
+            assertThat(local).isNotDone();
+        } finally {
+            release.release();
+        }
     }
 
     @Test
