@@ -199,6 +199,62 @@ class RemovalTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"raft, thrift, true", "raft, grpc, false", "paxos, thrift, true"})
+    void aLaggingReplicaFollowsANewLeaderAtTheAddressOfAFormerMember(
+            String engine, String transport, boolean listsIt) throws Exception {
+        try (ReplicaGroup group = group(engine, transport)) {
+            group.start(1, 2, 3);
+            join(group.at(3).submit("a"));
+            join(group.replica(1).admin().demote(NodeId.of(2)));
+            group.commandsAt(2);
+            group.stop(2);
+            join(group.replica(1).admin().remove(THREE));
+            group.stop(3);
+            Member four = Member.voter(NodeId.of(4), group.members().get(2).address());
+            List<Member> listed = List.of(group.members().get(0), group.members().get(1), four);
+            group.startListing(4, listed);
+            join(group.replica(1).admin().add(four));
+            join(group.replica(4).admin().remove(ONE));
+            group.stop(1);
+            join(group.at(4).submit("b"));
+
+            group.startListing(2, listsIt ? listed : group.members());
+
+            assertThat(group.commandsAt(2)).containsExactly("a", "b");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void aLaggingNodeFollowsAListedLeaderAtTheAddressOfAFormerMember(String engine)
+            throws Exception {
+        try (NodeCluster cluster = new NodeCluster(folder, 3, "thrift", same -> same)) {
+            cluster.add(7, engine, 1, 2, 3);
+            join(cluster.submit(3, 7, "a"));
+            join(cluster.replica(1, 7).admin().demote(NodeId.of(2)));
+            cluster.commandsAt(2, 7);
+            cluster.stop(2);
+            join(cluster.replica(1, 7).admin().remove(THREE));
+            cluster.stop(3);
+            Member four = Member.voter(NodeId.of(4), cluster.members(3).get(0).address());
+            List<Member> listed =
+                    List.of(cluster.members(1).get(0), cluster.members(2).get(0), four);
+            cluster.startListing(4, listed);
+            cluster.node(4)
+                    .join(7, cluster.members(1, 2), cluster.newJournal(4, 7), NodeCluster.PATIENCE);
+            join(cluster.replica(1, 7).admin().add(four));
+            join(cluster.replica(4, 7).admin().remove(ONE));
+            cluster.stop(1);
+            join(cluster.submit(4, 7, "b"));
+
+            cluster.startListing(2, listed);
+            cluster.node(2).open(7, cluster.newJournal(2, 7));
+
+            assertThat(cluster.commandsAt(2, 7)).containsExactly("a", "b");
+        }
+    }
+
     @Test
     void aReplicaThatIsCutOffCallsFormerMembersWithoutListingThem() throws Exception {
         try (ReplicaGroup group = group("raft", "inmemory")) {
