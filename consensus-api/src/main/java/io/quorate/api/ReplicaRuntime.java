@@ -253,6 +253,11 @@ public interface ReplicaRuntime {
             return true;
         }
 
+        /** A node that has called this one, with the address that it has named. */
+        default Optional<Member> caller(NodeId node) {
+            return Optional.empty();
+        }
+
         HistoryStatus status();
 
         /**

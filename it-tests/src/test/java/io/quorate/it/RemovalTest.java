@@ -227,8 +227,7 @@ class RemovalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
-    void aLaggingNodeFollowsAListedLeaderAtTheAddressOfAFormerMember(String engine)
-            throws Exception {
+    void aLaggingNodeFollowsANewLeaderAtTheAddressOfAFormerMember(String engine) throws Exception {
         try (NodeCluster cluster = new NodeCluster(folder, 3, "thrift", same -> same)) {
             cluster.add(7, engine, 1, 2, 3);
             join(cluster.submit(3, 7, "a"));
@@ -248,7 +247,35 @@ class RemovalTest {
             cluster.stop(1);
             join(cluster.submit(4, 7, "b"));
 
-            cluster.startListing(2, listed);
+            cluster.startListing(2, cluster.members(1, 2, 3));
+            cluster.node(2).open(7, cluster.newJournal(2, 7));
+
+            assertThat(cluster.commandsAt(2, 7)).containsExactly("a", "b");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "paxos"})
+    void aNodeThatHasMissedAMoveFollowsALeaderThatItDoesNotList(String engine) throws Exception {
+        try (NodeCluster cluster =
+                new NodeCluster(folder, 4, "thrift", node -> node.balanceLeaders(false))) {
+            cluster.add(7, engine, 1, 2, 3);
+            join(cluster.submit(3, 7, "a"));
+            cluster.commandsAt(2, 7);
+            cluster.stop(2);
+            cluster.node(4)
+                    .join(
+                            7,
+                            cluster.members(1, 2, 3),
+                            cluster.newJournal(4, 7),
+                            NodeCluster.PATIENCE);
+            join(cluster.replica(1, 7).admin().add(cluster.members(4).get(0)));
+            join(cluster.replica(1, 7).admin().remove(THREE));
+            cluster.stop(3);
+            NodeCluster.lead(cluster.replica(4, 7), 4);
+            join(cluster.submit(4, 7, "b"));
+
+            cluster.startListing(2, cluster.members(1, 2, 3));
             cluster.node(2).open(7, cluster.newJournal(2, 7));
 
             assertThat(cluster.commandsAt(2, 7)).containsExactly("a", "b");

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -85,6 +86,9 @@ public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
 
     /** The last hello of each sender since the last poll. */
     private final ConcurrentSkipListMap<NodeId, Hello> hellos = new ConcurrentSkipListMap<>();
+
+    /** The address that each node has named in its last hello. */
+    private final Map<NodeId, String> callers = new ConcurrentHashMap<>();
 
     /** What each sender has presented with its last refused envelope since the last poll. */
     private final ConcurrentSkipListMap<NodeId, Optional<UUID>> refused =
@@ -192,6 +196,11 @@ public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
     @Override
     public boolean isUnchallenged() {
         return bootstrap.isUnchallenged();
+    }
+
+    @Override
+    public Optional<Member> caller(NodeId node) {
+        return Optional.ofNullable(callers.get(node)).map(address -> Member.voter(node, address));
     }
 
     @Override
@@ -330,6 +339,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
             handshake.onRefused(each.getKey(), each.getValue(), now);
         }
         for (Map.Entry<NodeId, Hello> each; (each = hellos.pollFirstEntry()) != null; ) {
+            callers.put(each.getKey(), each.getValue().address());
             handshake.onHello(each.getValue(), now);
         }
         if (connections.takeChanged()) {

@@ -19,7 +19,9 @@ import io.quorate.runtime.Invariant;
 import io.quorate.runtime.host.EngineHold;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -220,13 +222,24 @@ final class GroupTransport implements Transport, EngineHold, ReplicaRuntime.Foun
 
     /**
      * Drops the former members while a member leads. A replica without a leader may lag, and need
-     * any of them.
+     * any of them. A replica that lags may also be led by a node that it has yet to hear of.
+     *
+     * @param callers finds a node that has called this one
      */
-    synchronized void followMembers() {
+    synchronized void followMembers(Function<NodeId, Optional<Member>> callers) {
         EngineStatus status = owner.status();
         Membership now = status.membership();
         boolean isLed = now.version() > 0 && status.leader().filter(now::contains).isPresent();
-        connect(wanted.stream().filter(node -> !isLed || now.contains(node.id())).toList());
+        Optional<Member> unknownLeader =
+                status.leader()
+                        .filter(leader ->
+                                wanted.stream().noneMatch(node -> node.id().equals(leader)))
+                        .flatMap(callers);
+        connect(
+                Stream.concat(
+                                wanted.stream().filter(node -> !isLed || now.contains(node.id())),
+                                unknownLeader.stream())
+                        .toList());
     }
 
     private void connect(List<Member> next) {

@@ -129,7 +129,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
         this.engine = group.switchable();
         group.addConcerns(() -> admission.concerns(engine.status()));
         group.addConcerns(gate::changeConcerns);
-        engine.addListener(event -> transport.followMembers());
+        engine.addListener(event -> transport.followMembers(gate::caller));
         // The server has its own log and moves its own replicas, and a simulation needs neither.
         if (blank.isEmpty() && node.control().hasThreads()) {
             engine.addListener(node.events().newLog());
