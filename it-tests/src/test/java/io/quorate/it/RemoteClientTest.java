@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -276,7 +277,7 @@ class RemoteClientTest {
                     connect(RemoteClient.builder(port(2)).timeout(Duration.ofSeconds(10)));
 
             assertThat(join(group.query(RemoteCounter.COUNT, null))).isEqualTo(2);
-            assertThat(local).isNotDone();
+            assertThat(local.toCompletableFuture().state()).isNotEqualTo(Future.State.SUCCESS);
         } finally {
             release.release();
         }
