@@ -22,11 +22,6 @@ final class SignupsWithDomains extends Signups {
     }
 
     @Override
-    public int stateMachineVersion() {
-        return 1;
-    }
-
-    @Override
     protected Long execute(Connection db, String email) throws SQLException {
         long id = super.execute(db, email);
         if (Migrations.hasRun(db, "2")) {
