@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.logging.Filter;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -12,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Cuts what gRPC logs about connections that break its protocol, such as a load balancer's checks,
- * from a stack trace for each to one line a minute. gRPC has one logger for all servers of a
- * process, so this filters only the records of Quorate's own threads. Thread-safe. Internal.
+ * from a stack trace for each to one line a minute. It drops the stack trace of a reply whose
+ * connection has just ended. gRPC has the same loggers for all servers of a process, so this
+ * filters only the records of Quorate's own threads. Thread-safe. Internal.
  *
  * @hidden
  */
@@ -37,7 +39,12 @@ public final class ConnectionLog {
      * @param grpc the package of gRPC's Netty transport, which a shaded jar relocates
      */
     public static ThreadFactory limitOn(ThreadFactory loops, String grpc) {
-        FILTERED.computeIfAbsent(grpc + ".NettyServerTransport.connections", ConnectionLog::filter);
+        FILTERED.computeIfAbsent(
+                grpc + ".NettyServerTransport.connections",
+                name -> filter(name, ConnectionLog::admit));
+        FILTERED.computeIfAbsent(
+                grpc + ".NettyServerHandler",
+                name -> filter(name, (own, record) -> !isUnsentReply(record)));
         ConnectionLog limit = new ConnectionLog();
         return task ->
                 loops.newThread(() -> {
@@ -46,13 +53,18 @@ public final class ConnectionLog {
                 });
     }
 
-    private static Logger filter(String name) {
+    /** A connection may end at any moment, also between a write and its flush. */
+    private static boolean isUnsentReply(LogRecord record) {
+        return String.valueOf(record.getThrown()).contains("Stream closed before write");
+    }
+
+    private static Logger filter(String name, BiPredicate<ConnectionLog, LogRecord> admits) {
         Logger logger = Logger.getLogger(name);
         Filter before = logger.getFilter();
         logger.setFilter(record -> {
             ConnectionLog limit = CURRENT.get();
             return (before == null || before.isLoggable(record))
-                    && (limit == null || limit.admit(record));
+                    && (limit == null || admits.test(limit, record));
         });
         return logger;
     }
