@@ -17,6 +17,7 @@ import io.quorate.kv.v1.ClusterHealthRequest;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.runtime.backup.BackupTaker;
+import io.quorate.runtime.group.ApplicationGroup;
 import io.quorate.runtime.group.Group;
 import java.time.Duration;
 import java.util.List;
@@ -152,24 +153,26 @@ public final class ApplicationService implements AutoCloseable {
                 to.group().isPresent() ? statuses.of(to.group().getAsInt()) : Optional.empty();
         return named.or(() -> statuses.openGroups().stream().findFirst().flatMap(statuses::of))
                 .flatMap(status ->
-                        Group.of(status.replica()).clusterCheck().refusal(expected, false))
+                        ApplicationGroup.of(status.replica())
+                                .clusterCheck()
+                                .refusal(expected, false))
                 .map(CallFailure::otherCluster);
     }
 
     /** The answers of this node's replica. */
     public AdminAnswers answers(Recipient to) {
-        return answers(ownGroup(to));
+        return answers(ownGroup(to).group());
     }
 
     private static AdminAnswers answers(Group group) {
         return new AdminAnswers(group, new PromptOperations(group));
     }
 
-    private Group ownGroup(Recipient to) {
+    private ApplicationGroup ownGroup(Recipient to) {
         if (to.member().isPresent()) {
             throw invalid("this request cannot be passed on to another member");
         }
-        return group(to);
+        return ApplicationGroup.of(chosen(to).replica());
     }
 
     private Group group(Recipient to) {

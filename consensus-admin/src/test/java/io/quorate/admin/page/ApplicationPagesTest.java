@@ -16,6 +16,7 @@ import io.quorate.api.Member;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.TypedStateMachine;
+import io.quorate.runtime.group.ApplicationGroup;
 import io.quorate.runtime.group.Group;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -107,9 +108,8 @@ class ApplicationPagesTest {
                     .isEqualTo("degraded");
             assertThat(application.get(1, "/health/ready").statusCode()).isEqualTo(200);
 
-            Group.of(replica)
+            ApplicationGroup.of(replica)
                     .sessions()
-                    .orElseThrow()
                     .fail(new ConsensusError.StorageFailed("a bad block"));
             assertThat(application.get(1, "/health/live").body())
                     .startsWith("failed")
@@ -246,9 +246,8 @@ class ApplicationPagesTest {
             }
             assertThat(application.get(1, "/groups/7/health/live").statusCode()).isEqualTo(200);
 
-            Group.of(replica)
+            ApplicationGroup.of(replica)
                     .sessions()
-                    .orElseThrow()
                     .fail(new ConsensusError.StorageFailed("a secret"));
             for (String path : List.of("/groups/7/health/live", "/groups/7/health/ready")) {
                 assertThat(application.get(1, path).statusCode()).isEqualTo(503);

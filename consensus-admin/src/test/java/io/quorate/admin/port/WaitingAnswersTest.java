@@ -21,7 +21,7 @@ import io.quorate.process.UnusedPorts;
 import io.quorate.runtime.caller.CallerService;
 import io.quorate.runtime.caller.Decoding;
 import io.quorate.runtime.caller.StateReads;
-import io.quorate.runtime.group.Group;
+import io.quorate.runtime.group.ApplicationGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -65,7 +65,7 @@ class WaitingAnswersTest {
                         .transport("thrift")
                         .start()) {
             ServedCall call =
-                    callAt(Group.of(replica), new PortMemory(8_500_000, connection -> {}));
+                    callAt(ApplicationGroup.of(replica), new PortMemory(8_500_000, connection -> {}));
             ByteString request =
                     GroupCaller.named("pad")
                             .setArgument(ByteString.copyFromUtf8("1000000"))
@@ -84,12 +84,12 @@ class WaitingAnswersTest {
         }
     }
 
-    private ServedCall callAt(Group group, PortMemory memory) {
+    private ServedCall callAt(ApplicationGroup group, PortMemory memory) {
         CallerService service =
                 new CallerService(
-                        group.context(),
-                        group.engine(),
-                        group.sessions().orElseThrow(),
+                        group.group().context(),
+                        group.group().engine(),
+                        group.sessions(),
                         new Withholding(),
                         group.answerRoom(),
                         Decoding.IN_PLACE,

@@ -23,7 +23,7 @@ import io.quorate.api.VersionedStateMachine;
 import io.quorate.api.session.CallerFailure;
 import io.quorate.api.session.ClusterCheck;
 import io.quorate.api.support.FutureFailure;
-import io.quorate.runtime.group.Group;
+import io.quorate.runtime.group.ApplicationGroup;
 import io.quorate.runtime.host.AnswerRoom;
 import io.quorate.runtime.session.CallerCommand;
 import io.quorate.runtime.session.ReplicaSessions;
@@ -88,11 +88,11 @@ public final class CallerService {
 
     /** The service of an application's replica. */
     public static CallerService of(Replica replica, Decoding decoding, LongSupplier random) {
-        Group group = Group.of(replica);
+        ApplicationGroup group = ApplicationGroup.of(replica);
         return new CallerService(
-                group.context(),
-                group.engine(),
-                group.sessions().orElseThrow(),
+                group.group().context(),
+                group.group().engine(),
+                group.sessions(),
                 new StateReads.OfReplica(replica),
                 group.answerRoom(),
                 decoding,

@@ -5,7 +5,7 @@ import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
 import io.quorate.api.Replica;
-import io.quorate.runtime.group.Group;
+import io.quorate.runtime.group.ApplicationGroup;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -21,13 +21,15 @@ public interface StateReads {
         @Override
         public CompletionStage<Positioned<EncodedResult>> read(
                 ReadMode mode, Supplier<EncodedResult> query) {
-            return Group.of(replica).callRemotely(() -> replica.readWithPosition(mode, query));
+            return ApplicationGroup.of(replica)
+                    .callRemotely(() -> replica.readWithPosition(mode, query));
         }
 
         @Override
         public CompletionStage<Positioned<EncodedResult>> readAt(
                 Position at, Supplier<EncodedResult> query) {
-            return Group.of(replica).callRemotely(() -> replica.readAt(at, query));
+            return ApplicationGroup.of(replica)
+                    .callRemotely(() -> replica.readAt(at, query));
         }
     }
 }

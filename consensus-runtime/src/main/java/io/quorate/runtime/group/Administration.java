@@ -1,27 +1,20 @@
 package io.quorate.runtime.group;
 
-import io.quorate.api.BackupStatus;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
-import io.quorate.api.FailedCommands;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.OperationProgress;
-import io.quorate.api.StateComparison;
-import io.quorate.api.support.ThreadSet;
-import io.quorate.runtime.backup.BackupSaves;
-import io.quorate.runtime.digest.Digests;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
+import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.poll.Polls;
 import io.quorate.runtime.poll.Standstill;
-import io.quorate.runtime.verdict.Verdicts;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,51 +22,34 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link GroupAdmin} of a group: each of its methods as a sequence of {@link Operations}. */
-final class Administration implements GroupAdmin {
+/**
+ * The operations that every group has, each as a sequence of {@link Operations}. {@link GroupAdmin}
+ * describes them under the same names.
+ */
+public final class Administration {
 
     /** How long a change of the members is repeated while other changes get in its way. */
-    private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(30);
+    static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(30);
 
     private final Group group;
     private final Operations operations;
     private final Polls polls;
     private final Standstill standstill;
-    private final BackupSaves saves;
 
-    Administration(Group group, Polls polls, ThreadSet backupThreads) {
+    Administration(Group group) {
         this.group = group;
         this.operations = group.operations();
-        this.polls = polls;
+        this.polls = group.polls();
         this.standstill = new Standstill(group.context().self(), group.lanes());
-        this.saves = new BackupSaves(backupThreads, standstill);
     }
 
-    Group group() {
-        return group;
-    }
-
-    private <T> CompletionStage<T> deliver(CompletionStage<T> result) {
-        return group.callbacks().forCall().deliver(result);
-    }
-
-    @Override
-    public CompletionStage<Membership> members() {
-        // A plain future, for which a query may wait: this needs no state.
-        return group.callbacks()
-                .forCall()
-                .deliver(
-                        operations.view().thenApply(GroupView::membership),
-                        new CompletableFuture<>());
-    }
-
-    @Override
     public CompletionStage<Membership> add(Member member) {
         CompletionStage<Membership> added = edit(present -> withNew(present, member));
-        return deliver(member.isVoter() ? promoteAfter(added, member.id()) : added);
+        return member.isVoter() ? promoteAfter(added, member.id()) : added;
     }
 
     private static List<Member> withNew(Membership present, Member member) {
@@ -88,34 +64,22 @@ final class Administration implements GroupAdmin {
         return present.members();
     }
 
-    @Override
     public CompletionStage<Membership> promote(NodeId node) {
-        return deliver(promoteAfter(operations.view(), node));
+        return promoteAfter(operations.view(), node);
     }
 
-    @Override
     public CompletionStage<Membership> demote(NodeId node) {
-        return deliver(setRole(node, Member.Role.LEARNER));
+        return setRole(node, Member.Role.LEARNER);
     }
 
-    @Override
     public CompletionStage<Membership> remove(NodeId node) {
-        return deliver(edit(present -> without(present, node)));
+        return edit(present -> without(present, node));
     }
 
-    @Override
     public CompletionStage<Membership> replace(NodeId node) {
-        if (group.context().host().isPresent()) {
-            return CompletableFuture.failedStage(
-                    invalid(
-                            "a ReplicaNode that has lost its data needs a new ID: start a node with one, and call ReplicaNode.replace there for node "
-                                    + node));
-        }
-        return deliver(
-                promoteAfter(
-                        requireStopped(node)
-                                .thenCompose(stopped -> setRole(node, Member.Role.LEARNER)),
-                        node));
+        return promoteAfter(
+                requireStopped(node).thenCompose(stopped -> setRole(node, Member.Role.LEARNER)),
+                node);
     }
 
     /** Fails for a voter that answers its leader. A learner may be left from an earlier call. */
@@ -146,11 +110,11 @@ final class Administration implements GroupAdmin {
         CompletableFuture<ContactWatch> contact =
                 before.thenApply(done -> newWatch()).toCompletableFuture();
         return polls.until(
-                CATCH_UP_TIMEOUT,
+                GroupAdmin.CATCH_UP_TIMEOUT,
                 () -> contact.thenCompose(watch -> promoteIfCaughtUp(node, watch)),
                 () ->
                         timeout(
-                                CATCH_UP_TIMEOUT,
+                                GroupAdmin.CATCH_UP_TIMEOUT,
                                 "node "
                                         + node
                                         + " has not caught up, and stays a learner: is it running?"));
@@ -231,95 +195,36 @@ final class Administration implements GroupAdmin {
         throw error.asException();
     }
 
-    @Override
     public CompletionStage<Void> transferLeadership() {
-        return deliver(operations.transferLeadership(Optional.empty()).thenAccept(leader -> {}));
+        return operations.transferLeadership(Optional.empty()).thenAccept(leader -> {});
     }
 
-    @Override
     public CompletionStage<Void> transferLeadership(NodeId target) {
-        return deliver(operations.transferLeadership(Optional.of(target)).thenAccept(leader -> {}));
+        return operations.transferLeadership(Optional.of(target)).thenAccept(leader -> {});
     }
 
-    @Override
     public CompletionStage<Long> snapshot() {
+        return snapshot(() -> ServingLane.snapshotOf(group.engine()));
+    }
+
+    /** Takes a snapshot, and fails if {@code progress} stands still. */
+    CompletionStage<Long> snapshot(Supplier<Optional<OperationProgress>> progress) {
         CompletableFuture<Long> taken = group.snapshot().toCompletableFuture();
-        standstill.watch(taken, group::snapshotProgress);
-        return deliver(taken);
+        standstill.watch(taken, progress);
+        return taken;
     }
 
-    @Override
-    public CompletionStage<StateComparison> digest() {
-        return group.digests()
-                .map(Digests::compare)
-                .map(this::deliver)
-                .orElseGet(() ->
-                        CompletableFuture.failedStage(
-                                invalid("this group compares its states by itself")));
+    Standstill standstill() {
+        return standstill;
     }
 
-    @Override
-    public CompletionStage<Long> backup(Path file) {
-        return save(file, false);
-    }
-
-    @Override
-    public CompletionStage<Long> backupLocal(Path file) {
-        return save(file, true);
-    }
-
-    private CompletionStage<Long> save(Path file, boolean local) {
-        return deliver(
-                CompletableFuture.allOf()
-                        .thenCompose(now -> saves.save(group.backups(), file, local)));
-    }
-
-    @Override
-    public List<OperationProgress> progress() {
-        return group.progress();
-    }
-
-    @Override
-    public FailedCommands failedCommands() {
-        return group.verdicts().map(Verdicts::failedCommands).orElse(FailedCommands.NONE);
-    }
-
-    @Override
-    public CompletionStage<Void> rejectCommand(long position) {
-        Verdicts verdicts = group.verdicts().orElse(null);
-        if (verdicts == null) {
-            return CompletableFuture.failedStage(
-                    invalid(
-                            "only a typed state machine, on an engine that can be changed, has its commands rejected"));
-        }
-        CompletionStage<Boolean> rejected =
-                polls.until(
-                        CHANGE_TIMEOUT,
-                        () ->
-                                verdicts.force(position)
-                                        .thenApply(
-                                                isDone -> Optional.of(true).filter(any -> isDone)),
-                        () ->
-                                timeout(
-                                        CHANGE_TIMEOUT,
-                                        "not all members that answer have failed at the command yet"));
-        return deliver(rejected.thenAccept(done -> {}));
-    }
-
-    @Override
-    public Optional<BackupStatus> backupStatus() {
-        return group.backupStatus();
-    }
-
-    @Override
     public CompletionStage<Void> changeEngine(String engine, Map<String, String> settings) {
         EngineChange change = EngineChange.to(engine).with(settings);
-        return deliver(
-                changeEngine(change)
-                        .exceptionallyCompose(failure ->
-                                PeerCalls.errorOf(failure) instanceof ConsensusError.LeadershipLost
-                                        ? resume(change)
-                                        : CompletableFuture.failedStage(failure)));
+        return changeEngine(change)
+                .exceptionallyCompose(failure ->
+                        PeerCalls.errorOf(failure) instanceof ConsensusError.LeadershipLost
+                                ? resume(change)
+                                : CompletableFuture.failedStage(failure));
     }
 
     /** Repeats a change whose leader was replaced, until it has an outcome. */
@@ -380,12 +285,12 @@ final class Administration implements GroupAdmin {
         return present.members().stream().filter(member -> !member.id().equals(node)).toList();
     }
 
-    private static ConsensusException timeout(Duration after, String cause) {
+    static ConsensusException timeout(Duration after, String cause) {
         return new ConsensusException(
                 new ConsensusError.Timeout(after), new IllegalStateException(cause));
     }
 
-    private static ConsensusException invalid(String problem) {
+    static ConsensusException invalid(String problem) {
         return new ConsensusError.Invalid(problem).asException();
     }
 }

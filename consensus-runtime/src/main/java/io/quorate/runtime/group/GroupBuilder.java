@@ -2,29 +2,21 @@ package io.quorate.runtime.group;
 
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
+import io.quorate.api.ReservedGroups;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TransportProvider;
-import io.quorate.api.support.DigestInterval;
 import io.quorate.api.support.OpenParts;
-import io.quorate.runtime.backup.BackupScheduler;
-import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.host.Lanes;
-import io.quorate.runtime.host.thread.CallbackPool;
-import io.quorate.runtime.position.HistoryNames;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
+import io.quorate.runtime.peer.PeerCalls;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
-/** Chooses the parts of a {@link Group}. By default, it runs on real threads and the real clock. */
+/** Chooses the parts of a {@link Group}. By default, it runs on real threads. */
 public final class GroupBuilder {
 
     final EngineContext context;
@@ -32,20 +24,8 @@ public final class GroupBuilder {
     final Optional<Engines> engines;
 
     Optional<Predicate<String>> isOwnHistory = Optional.empty();
-    Optional<SubmitLimits> submitLimits = Optional.empty();
-    Optional<Path> backupFolder = Optional.empty();
-    Optional<Schedule> schedule = Optional.empty();
-    Optional<CallbackPool> callbackPool = Optional.empty();
-    Supplier<Optional<String>> history = Optional::empty;
-    Supplier<List<String>> historyIds = () -> history.get().stream().toList();
-    Supplier<List<String>> clusterIds = () -> historyIds.get();
-    Duration digestInterval = DigestInterval.MIN;
-    LongSupplier wallMillis = System::currentTimeMillis;
     Function<String, Optional<String>> addressProblem = address -> Optional.empty();
     private Function<String, Lanes> lanes = Lanes::withThreads;
-
-    /** See {@link #scheduledBackups}. */
-    record Schedule(BackupScheduler scheduler, Supplier<String> storage) {}
 
     private GroupBuilder(
             EngineContext context,
@@ -80,40 +60,6 @@ public final class GroupBuilder {
                 context, (wrapped, chosen) -> engine.apply(wrapped), Optional.empty());
     }
 
-    /** Adds the sessions of {@code submit}. A state machine that has its own does without. */
-    public GroupBuilder sessions(SubmitLimits limits) {
-        submitLimits = Optional.of(limits);
-        return this;
-    }
-
-    /**
-     * Adds an application's backups, if the group has sessions and can change its engine.
-     *
-     * @param folder takes their temporary files, and those of the state machine
-     */
-    public GroupBuilder backups(Path folder) {
-        backupFolder = Optional.of(folder);
-        return this;
-    }
-
-    /**
-     * Adds an application's scheduled backups, if its node has a scheduler. The group must be able
-     * to change its engine.
-     *
-     * @param storage as for {@link BackupScheduler#add}
-     */
-    public GroupBuilder scheduledBackups(
-            Optional<BackupScheduler> scheduler, Supplier<String> storage) {
-        schedule = scheduler.map(present -> new Schedule(present, storage));
-        return this;
-    }
-
-    /** Sets the ID for the group's backups and its database, as {@link BackupSubject#history}. */
-    public GroupBuilder history(Supplier<Optional<String>> id) {
-        history = id;
-        return this;
-    }
-
     /**
      * Lets peers that have lost their data rejoin from this replica, if it can change its engine.
      * It must have its transport to itself, but for a node's nested groups.
@@ -122,39 +68,6 @@ public final class GroupBuilder {
      */
     public GroupBuilder joinPoints(Predicate<String> isOwn) {
         isOwnHistory = Optional.of(isOwn);
-        return this;
-    }
-
-    /**
-     * Sets the IDs by which positions name the history, as {@link HistoryNames} takes them. By
-     * default, that is the one of {@link #history}.
-     */
-    public GroupBuilder historyIds(Supplier<List<String>> ids) {
-        historyIds = ids;
-        return this;
-    }
-
-    /** Sets the IDs by which clients know the cluster, if it has more groups than this one. */
-    public GroupBuilder clusterIds(Supplier<List<String>> ids) {
-        clusterIds = ids;
-        return this;
-    }
-
-    /** As {@link io.quorate.api.ReplicaBuilder#digestInterval}, if the group has sessions. */
-    public GroupBuilder digestInterval(Duration interval) {
-        digestInterval = interval;
-        return this;
-    }
-
-    /** Runs the application's callbacks on the threads of its node. */
-    public GroupBuilder callbackPool(CallbackPool ofNode) {
-        callbackPool = Optional.of(ofNode);
-        return this;
-    }
-
-    /** Sets the node's wall clock, in milliseconds since 1970. */
-    public GroupBuilder clock(LongSupplier millis) {
-        wallMillis = millis;
         return this;
     }
 
@@ -173,9 +86,33 @@ public final class GroupBuilder {
         return this;
     }
 
-    /** Creates the group, without starting it. */
+    /** Goes on to the parts of an application's group, which has the sessions of {@code submit}. */
+    public ApplicationGroupBuilder forApplication(SubmitLimits limits) {
+        return new ApplicationGroupBuilder(this, limits);
+    }
+
+    /** Creates a group whose engine calls the state machine directly, without starting it. */
     public Group build() {
-        return OpenParts.open(parts -> new Group(this, parts));
+        return OpenParts.open(parts -> {
+            Lanes own = parts.add(groupLanes());
+            PeerCalls calls = parts.add(newCalls(own));
+            return new Group(this, parts, own, calls, context.stateMachine(), Group.Layer.NONE);
+        });
+    }
+
+    Lanes groupLanes() {
+        return newLanes("group-" + context.group());
+    }
+
+    PeerCalls newCalls(Lanes own) {
+        return new PeerCalls(
+                new PeerCalls.Route(
+                        context.cluster(),
+                        context.self(),
+                        context.transport(),
+                        ReservedGroups.CALLS + context.group()),
+                own,
+                context.seed());
     }
 
     Lanes newLanes(String name) {

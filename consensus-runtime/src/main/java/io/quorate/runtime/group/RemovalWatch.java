@@ -70,27 +70,27 @@ public final class RemovalWatch {
      */
     private int sleepingRounds;
 
-    private RemovalWatch(Group group, Supplier<Optional<Asleep>> asleep) {
-        this.group = group;
+    private RemovalWatch(ApplicationGroup application, Supplier<Optional<Asleep>> asleep) {
+        this.group = application.group();
         this.self = group.context().self();
         this.engine = group.engine();
         this.calls = group.calls();
-        this.sessions = group.sessions().orElseThrow();
+        this.sessions = application.sessions();
         this.asleep = asleep;
         this.calmPeriod = group.context().host().isPresent() ? HOSTED_PERIOD : PERIOD;
         this.alarm = new Alarm(group.lanes(), this::check);
     }
 
     /**
-     * Adds a watch to a group with sessions, before that is started.
+     * Adds a watch to a group, before that is started.
      *
      * @param asleep while the replica sleeps with a leader, the watch rests until {@link #resume}
      */
-    public static RemovalWatch addTo(Group group, Supplier<Optional<Asleep>> asleep) {
+    public static RemovalWatch addTo(ApplicationGroup group, Supplier<Optional<Asleep>> asleep) {
         RemovalWatch watch = new RemovalWatch(group, asleep);
         watch.calls.serve(TOPIC, (from, request) -> watch.confirmedView());
         watch.engine.addListener(watch::onEvent);
-        group.addConcerns(watch::concerns);
+        watch.group.addConcerns(watch::concerns);
         return watch;
     }
 

@@ -5,7 +5,9 @@
  * <ul>
  *   <li>Assembly: {@link GroupBuilder} chooses the parts, and {@link GroupView} shows the group as
  *       one replica sees it.
- *   <li>Operations: {@code Administration} runs each as a sequence of {@link Operations}. {@code
+ *   <li>For an application: {@link ApplicationGroup} wraps a group, {@link ApplicationGroupBuilder}
+ *       chooses its further parts, and {@code ApplicationAdmin} is its {@code GroupAdmin}.
+ *   <li>Operations: {@link Administration} runs each as a sequence of {@link Operations}. {@code
  *       ForwardedOperations} takes these to the leader, where {@link LeaderOperations} performs
  *       them.
  *   <li>Concerns: {@code LaggingMembers}, {@code LinkConcerns}, {@link RemovalWatch}, {@code

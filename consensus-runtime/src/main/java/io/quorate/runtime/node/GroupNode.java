@@ -179,7 +179,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
                         node.catalog().awaitDurable();
                     }
                     return start(
-                            build(group, state, Optional.empty(), engines),
+                            new HostedApplication(plan(group, state, engines)),
                             node.catalog()::awaitDurable);
                 });
     }
@@ -203,7 +203,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
     @Override
     public ReplicaRuntime.Group open(int group, StateMachine state) {
         return changing(
-                group, () -> start(build(group, state, Optional.empty(), settings.engines())));
+                group, () -> start(new HostedApplication(plan(group, state, settings.engines()))));
     }
 
     /** Stores a new group whose only member is this node, without opening it. */
@@ -229,29 +229,23 @@ public final class GroupNode implements ReplicaRuntime.Node {
 
     /** Builds a group without sessions, which {@link #startPrepared} starts. */
     HostedGroup prepare(int group, StateMachine state, Bytes blank) {
-        return changing(group, () -> build(group, state, Optional.of(blank), settings.engines()));
+        return changing(
+                group, () -> new HostedServerGroup(plan(group, state, settings.engines()), blank));
     }
 
     void startPrepared(HostedGroup group) {
         changing(group.number(), () -> start(group));
     }
 
-    private HostedGroup build(
-            int number, StateMachine state, Optional<Bytes> blank, Engines engines) {
+    private HostedGroup.Plan plan(int number, StateMachine state, Engines engines) {
         repair.requireNoGaps(number);
         GroupRestore.adopt(number, state, settings, node);
         StoredReplica stored = node.catalog().get(number);
-        return new HostedGroup(
-                stored,
-                new HostedGroup.State(state, blank),
-                settings.of(stored.founding()),
-                engines,
-                node,
-                gate,
-                this::onClosed);
+        return new HostedGroup.Plan(
+                stored, state, settings.of(stored.founding()), engines, node, gate, this::onClosed);
     }
 
-    private HostedGroup start(HostedGroup group) {
+    private <G extends HostedGroup> G start(G group) {
         return start(group, () -> {});
     }
 
@@ -259,7 +253,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
      * @param awaitStored runs before the group is woken or gets a message, so that its recovery
      *     overlaps with a sync
      */
-    private HostedGroup start(HostedGroup group, Runnable awaitStored) {
+    private <G extends HostedGroup> G start(G group, Runnable awaitStored) {
         int number = group.number();
         group.start(awaitStored);
         HostedGroup earlier = open.put(number, group);

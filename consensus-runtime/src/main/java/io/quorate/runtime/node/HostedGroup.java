@@ -1,13 +1,10 @@
 package io.quorate.runtime.node;
 
-import io.quorate.api.Bytes;
-import io.quorate.api.Callbacks;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineStatus;
-import io.quorate.api.GroupAdmin;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
@@ -19,33 +16,22 @@ import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
-import io.quorate.runtime.group.RemovalWatch;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.host.HostedReplica;
 import io.quorate.runtime.host.Lanes;
-import io.quorate.runtime.session.ReplicaSessions;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An open group on a node with many groups. It is the same {@link Group} as that of a replica on
  * its own, but runs on the node's shared storage, transport and threads.
  */
-final class HostedGroup implements ReplicaRuntime.Group {
-    /**
-     * The state machine of a group.
-     *
-     * @param blank for one that does without the library's sessions, its command that changes
-     *     nothing
-     */
-    record State(StateMachine machine, Optional<Bytes> blank) {}
+abstract sealed class HostedGroup permits HostedApplication, HostedServerGroup {
 
     private final int number;
     private final Founding founding;
@@ -59,9 +45,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
     private final SharedHost host;
     private final GroupStorage storage;
     private final GroupTransport transport;
-    private final Group group;
-    private final Optional<Bytes> blank;
-    private final SwitchableEngine engine;
+    private final GroupBuilder builder;
     private final OpenParts parts = new OpenParts();
     private final AtomicReference<@Nullable Thread> closer = new AtomicReference<>();
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -75,17 +59,24 @@ final class HostedGroup implements ReplicaRuntime.Group {
      */
     private @Nullable Lanes deliveries;
 
-    /**
-     * Creates the replica's components, such as its storage and transport, without starting them.
-     */
-    HostedGroup(
+    /** What a replica is built from. */
+    record Plan(
             StoredReplica stored,
-            State state,
+            StateMachine state,
             Settings ofFirstEngine,
             Engines engines,
             SharedParts node,
             ReplicaRuntime.Gate gate,
-            Consumer<HostedGroup> onClosed) {
+            Consumer<HostedGroup> onClosed) {}
+
+    /**
+     * Creates the replica's storage and transport, without starting them. A subclass then builds
+     * its group with {@link #builder}, and calls {@link #adopt}.
+     */
+    HostedGroup(Plan plan) {
+        StoredReplica stored = plan.stored();
+        SharedParts node = plan.node();
+        this.gate = plan.gate();
         this.number = stored.group();
         this.founding = stored.founding();
         this.catalog = node.catalog();
@@ -96,10 +87,9 @@ final class HostedGroup implements ReplicaRuntime.Group {
                         catalog,
                         node.peers(),
                         new GroupBootstrap.Policy(node.plan().founding(), gate::isUnchallenged));
-        this.gate = gate;
         this.decidesAlone =
                 !stored.hasMet()
-                        && GroupSettings.of(engines.needed(founding.engine()), ofFirstEngine)
+                        && GroupSettings.of(plan.engines().needed(founding.engine()), plan.ofFirstEngine())
                                 .soleDecider(Membership.initial(founding.members()).voters())
                                 .equals(Optional.of(node.self()));
         this.host = new SharedHost(number, node, admission);
@@ -116,70 +106,40 @@ final class HostedGroup implements ReplicaRuntime.Group {
                         Membership.initial(founding.members()),
                         transport,
                         storage,
-                        state.machine(),
+                        plan.state(),
                         node.plan().engineLimits(),
-                        ofFirstEngine,
+                        plan.ofFirstEngine(),
                         node.environment().random().getAsLong(),
                         Optional.of(host));
-        GroupBuilder builder =
-                GroupBuilder.of(context, founding.engine(), engines)
-                        .clock(node.environment().wallMillis());
-        this.blank = state.blank();
-        this.group = (blank.isPresent() ? builder : forApplication(builder, node, gate)).build();
-        this.engine = group.switchable();
-        group.addConcerns(() -> admission.concerns(engine.status()));
-        group.addConcerns(gate::changeConcerns);
-        engine.addListener(event -> transport.followMembers(gate::caller));
-        // The server has its own log and moves its own replicas, and a simulation needs neither.
-        if (blank.isEmpty() && node.control().hasThreads()) {
-            engine.addListener(node.events().newLog());
-            group.addConcerns(node.folder()::concerns);
-            host.setOnAwake(RemovalWatch.addTo(group, host::asleep)::resume);
-        }
-        parts.add(() -> onClosed.accept(this));
+        this.builder = GroupBuilder.of(context, founding.engine(), plan.engines());
+        parts.add(() -> plan.onClosed().accept(this));
         parts.add(storage);
         parts.add(transport);
         parts.add(admission::close);
         parts.add(this::closeDeliveries);
-        parts.add(group);
     }
 
-    private GroupBuilder forApplication(
-            GroupBuilder builder, SharedParts node, ReplicaRuntime.Gate gate) {
-        // It also stands for the history of a node that has never met a peer.
-        String incarnation = storage.incarnation().toString();
-        return builder.sessions(node.plan().submitLimits())
-                .digestInterval(node.plan().digestInterval())
-                .callbackPool(node.callbacks())
-                .backups(node.plan().folder())
-                .scheduledBackups(node.backups(), () -> withLineage(incarnation))
-                .history(() -> Optional.of(withLineage(gate.status().id().orElse(incarnation))))
-                .historyIds(() -> historyIds(gate.historyIds(), incarnation))
-                .clusterIds(() ->
-                        Stream.concat(gate.historyIds().stream(), Stream.of(incarnation)).toList());
+    final GroupBuilder builder() {
+        return builder;
     }
 
-    /** A founder may take another lineage until it has met its group. */
-    private List<String> historyIds(List<String> ofNode, String incarnation) {
-        if (!admission.hasMet()) {
-            return List.of();
-        }
-        return Stream.concat(ofNode.stream(), Stream.of(incarnation))
-                .map(this::withLineage)
-                .toList();
+    /** Connects the group to its node. {@code owner} closes it, before the other parts. */
+    final void adopt(Group group, AutoCloseable owner) {
+        group.addConcerns(() -> admission.concerns(group.engine().status()));
+        group.addConcerns(gate::changeConcerns);
+        group.engine().addListener(event -> transport.followMembers(gate::caller));
+        parts.add(owner);
     }
 
-    /** An ID of the node, extended to tell this group from all its others, past and future. */
-    private String withLineage(String id) {
-        Lineage lineage = admission.lineage();
-        return id
-                + "-group-"
-                + number
-                + "-"
-                + Long.toHexString(lineage.founders())
-                + "-"
-                + lineage.life();
-    }
+    abstract Group group();
+
+    abstract void startGroup();
+
+    /** Proposes a command that changes nothing. */
+    abstract CompletionStage<ProposalResult> proposeBlank();
+
+    /** Fails the requests that wait, before the group is closed for a failure of its node. */
+    abstract void failRequests(ConsensusError why);
 
     void checkJoiners(Function<NodeId, Optional<String>> check) {
         joinerCheck = check;
@@ -192,7 +152,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
     /** Recovers the replica, and then runs a task. If either fails, the group is closed. */
     void start(Runnable then) {
         try {
-            group.start();
+            startGroup();
             then.run();
         } catch (RuntimeException | Error e) {
             close();
@@ -210,7 +170,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
             }
             // A request has woken the replica, and its first election has reached nobody.
             if (!isAsleep()) {
-                engine.campaign();
+                engine().campaign();
             }
         }
         return admission.hasBegun();
@@ -232,58 +192,29 @@ final class HostedGroup implements ReplicaRuntime.Group {
         return host;
     }
 
+    GroupStorage storage() {
+        return storage;
+    }
+
     /** The space that the group's records take in the shared log. */
     long logBytes() {
         return storage.bytes();
     }
 
-    @Override
     public SwitchableEngine engine() {
-        return engine;
+        return group().switchable();
     }
 
-    @Override
-    public ReplicaSessions sessions() {
-        return group.sessions().orElseThrow();
-    }
-
-    /** Proposes a command that changes nothing. */
-    CompletionStage<ProposalResult> proposeBlank() {
-        return blank.isPresent() ? engine.propose(blank.get()) : sessions().proposeBlank();
-    }
-
-    Group group() {
-        return group;
-    }
-
-    @Override
     public GroupTransport transport() {
         return transport;
     }
 
-    @Override
-    public Callbacks startCallbacks() {
-        return group.startCallbacks();
-    }
-
-    @Override
-    public GroupAdmin admin() {
-        return group.admin();
-    }
-
-    @Override
-    public List<Concern> concerns() {
-        return group.concerns();
-    }
-
-    @Override
     public boolean isAsleep() {
         return host.asleep().isPresent();
     }
 
-    @Override
     public boolean isJoining() {
-        if (isClosed() || admission.isJoining(() -> engine.status().applied())) {
+        if (isClosed() || admission.isJoining(() -> engine().status().applied())) {
             return !isClosed();
         }
         // The caller may now make this replica a voter, so first wait until the catalog's record
@@ -307,15 +238,10 @@ final class HostedGroup implements ReplicaRuntime.Group {
 
     /** Stops the replica, because its node has failed. */
     void fail(ConsensusError why) {
-        if (blank.isPresent()) {
-            group.stopFor(why);
-        } else {
-            sessions().fail(why);
-        }
+        failRequests(why);
         close();
     }
 
-    @Override
     public void close() {
         isClosed = true;
         if (closer.compareAndSet(null, Thread.currentThread())) {
@@ -355,7 +281,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
     private final class TransportOwner implements GroupTransport.Owner {
         @Override
         public EngineStatus status() {
-            return engine.status();
+            return engine().status();
         }
 
         @Override
@@ -384,7 +310,7 @@ final class HostedGroup implements ReplicaRuntime.Group {
 
         @Override
         public long decided() {
-            return engine.decided();
+            return engine().decided();
         }
 
         @Override

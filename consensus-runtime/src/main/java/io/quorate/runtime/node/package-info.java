@@ -6,7 +6,8 @@
  * files and threads, and {@link NestedNode} beside a single replica.
  *
  * <ul>
- *   <li>One group: {@code HostedGroup}, with its views of the node, {@code GroupStorage}, {@code
+ *   <li>One group: {@code HostedGroup}, which is a {@code HostedApplication} or a {@code
+ *       HostedServerGroup}, with its views of the node, {@code GroupStorage}, {@code
  *       GroupTransport} and {@code SharedHost}. It begins by a {@code GroupFounding} or a {@code
  *       GroupRestore}, once its {@code GroupBootstrap} has heard the voters in a {@code Rollcall}.
  *   <li>What the node stores about its groups: {@code GroupCatalog}, {@code StoredReplica}, {@code

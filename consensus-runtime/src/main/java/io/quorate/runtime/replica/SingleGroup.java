@@ -7,7 +7,7 @@ import io.quorate.api.GroupAdmin;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Transport;
 import io.quorate.api.support.OpenParts;
-import io.quorate.runtime.group.Group;
+import io.quorate.runtime.group.ApplicationGroup;
 import java.util.List;
 import java.util.function.LongConsumer;
 
@@ -16,41 +16,41 @@ import java.util.function.LongConsumer;
  *
  * @param parts the group, and all that was opened for it
  */
-record SingleGroup(Group group, OpenParts parts) implements ReplicaRuntime.Group {
+record SingleGroup(ApplicationGroup application, OpenParts parts) implements ReplicaRuntime.Group {
 
     @Override
     public ConsensusEngine engine() {
-        return group.engine();
+        return application.group().engine();
     }
 
     @Override
     public ReplicaRuntime.Sessions sessions() {
-        return group.sessions().orElseThrow();
+        return application.sessions();
     }
 
     @Override
     public Transport transport() {
-        return group.context().transport();
+        return application.group().context().transport();
     }
 
     @Override
     public Callbacks startCallbacks() {
-        return group.startCallbacks();
+        return application.startCallbacks();
     }
 
     @Override
     public GroupAdmin admin() {
-        return group.admin();
+        return application.admin();
     }
 
     @Override
     public List<Concern> concerns() {
-        return group.concerns();
+        return application.group().concerns();
     }
 
     @Override
     public void timeSyncs(LongConsumer listener) {
-        group.context().storage().timeSyncs(listener);
+        application.group().context().storage().timeSyncs(listener);
     }
 
     @Override

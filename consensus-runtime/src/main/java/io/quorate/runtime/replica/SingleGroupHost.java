@@ -20,6 +20,7 @@ import io.quorate.runtime.generation.RestoredGeneration;
 import io.quorate.runtime.generation.StoredEngines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
+import io.quorate.runtime.group.ApplicationGroup;
 import io.quorate.runtime.group.EventLog;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
@@ -150,10 +151,12 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
         }
         store.followBoots(() -> logsIn(storage));
         HistoryGate gate = parts.add(gate(store));
-        Group group =
+        ApplicationGroup application =
                 parts.add(
                         builder(plan.context(storage, gate, gate.initialMembers()))
-                                .sessions(plan.submitLimits())
+                                .joinPoints(gate::belongsTo)
+                                .addresses(plan.transport()::addressProblem)
+                                .forApplication(plan.submitLimits())
                                 .digestInterval(plan.digestInterval())
                                 .backups(context.directory())
                                 .scheduledBackups(
@@ -162,25 +165,24 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
                                 // After a rejoin, the database may have the mark of the awaited
                                 // history.
                                 .history(store::id)
-                                .joinPoints(gate::belongsTo)
                                 .historyIds(gate::historyIds)
-                                .addresses(plan.transport()::addressProblem)
                                 .build());
+        Group group = application.group();
         group.engine().addListener(new EventLog());
-        RemovalWatch.addTo(group, Optional::empty);
-        plan.listeners().forEach(group::addListener);
+        RemovalWatch.addTo(application, Optional::empty);
+        plan.listeners().forEach(application::addListener);
         group.addConcerns(() -> gate.status().concerns());
         group.addConcerns(gate::changeConcerns);
         group.addConcerns(() -> dataLoss(group));
         if (plan.storage().survivesProcess()) {
             group.addConcerns(new FolderConcern(context.node(), context.directory())::concerns);
         }
-        group.start();
+        application.start();
         notice.close();
-        gate.watchFailure(() -> hasFailed(group));
+        gate.watchFailure(() -> hasFailed(application));
         opening.guard(gate, group);
         gate.start();
-        SingleGroup started = new SingleGroup(group, parts);
+        SingleGroup started = new SingleGroup(application, parts);
         repair.ifPresent(found -> parts.add(found.scrub(group.engine(), gate, started.sessions())));
         return started;
     }
@@ -221,9 +223,9 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
                 .toList();
     }
 
-    private static boolean hasFailed(Group group) {
-        return group.engine().status().failure().isPresent()
-                || group.sessions().flatMap(sessions -> sessions.failure()).isPresent();
+    private static boolean hasFailed(ApplicationGroup application) {
+        return application.group().engine().status().failure().isPresent()
+                || application.sessions().failure().isPresent();
     }
 
     private HistoryStore historyIn(Storage storage) {

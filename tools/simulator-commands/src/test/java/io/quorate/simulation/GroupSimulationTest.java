@@ -89,7 +89,7 @@ class GroupSimulationTest {
         return Stream.of(
                 new PlantedMistake(
                         "a group accepts the positions of the node's other groups",
-                        "node/HostedGroup",
+                        "node/HostedApplication",
                         ".map(this::withLineage)",
                         ""),
                 PlantedMistake.in("node/PeerOutbox", "bundles go to a peer of 0.5.0")

@@ -2,7 +2,6 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.GroupAdmin;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
@@ -10,6 +9,7 @@ import io.quorate.api.ReadResult;
 import io.quorate.api.StateComparison;
 import io.quorate.api.StateComparison.Verdict;
 import io.quorate.api.support.FutureFailure;
+import io.quorate.runtime.group.Administration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -142,8 +142,8 @@ final class OperationCheck {
                 run(what, admin -> admin.add(member(subject)));
                 run(what, admin -> admin.remove(afflicted.id()));
             }
-            case HAND_OVER -> run(what, GroupAdmin::transferLeadership);
-            case SNAPSHOT -> run(what, GroupAdmin::snapshot);
+            case HAND_OVER -> run(what, Administration::transferLeadership);
+            case SNAPSHOT -> run(what, Administration::snapshot);
             case DIGEST ->
                     run(
                             what,
@@ -186,7 +186,7 @@ final class OperationCheck {
         requireShortPause("a learner that falls behind", false);
     }
 
-    private CompletionStage<?> changeEngine(GroupAdmin admin, SimNode afflicted) {
+    private CompletionStage<?> changeEngine(Administration admin, SimNode afflicted) {
         return admin.changeEngine(cluster.engines().otherEngine(), Map.of())
                 .exceptionallyCompose(failure ->
                         FutureFailure.of(failure) instanceof ConsensusException known
@@ -226,7 +226,7 @@ final class OperationCheck {
     }
 
     /** A request may share a snapshot that began earlier. */
-    private static CompletionStage<Long> snapshot(GroupAdmin admin, long positionMin) {
+    private static CompletionStage<Long> snapshot(Administration admin, long positionMin) {
         return admin.snapshot()
                 .thenCompose(position ->
                         position >= positionMin
@@ -279,7 +279,7 @@ final class OperationCheck {
         return afflicted;
     }
 
-    private CompletableFuture<?> ask(Function<GroupAdmin, CompletionStage<?>> operation) {
+    private CompletableFuture<?> ask(Function<Administration, CompletionStage<?>> operation) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         SimProcess at = healthy.get(0).process();
         if (at != null) {
@@ -297,7 +297,7 @@ final class OperationCheck {
         return done;
     }
 
-    private void run(String what, Function<GroupAdmin, CompletionStage<?>> operation) {
+    private void run(String what, Function<Administration, CompletionStage<?>> operation) {
         CompletableFuture<?> outcome = ask(operation);
         load.await(
                 what + " does not end",

@@ -11,6 +11,7 @@ import io.quorate.api.EngineProvider;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.FailedCommands;
 import io.quorate.api.FoundingRule;
+import io.quorate.api.GroupAdmin;
 import io.quorate.api.HostedReplicas;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
@@ -24,6 +25,7 @@ import io.quorate.api.Transport;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.group.ApplicationGroup;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.history.GroupSettings;
@@ -63,7 +65,7 @@ final class NodeProcess extends ComputerProcess {
     private final UUID opening;
     private final OpenParts parts = new OpenParts();
     private final FeedReader feed;
-    private @Nullable Group group;
+    private @Nullable ApplicationGroup group;
     private @Nullable Replica replica;
 
     NodeProcess(FailureWorld world, Node node, int boot) {
@@ -86,7 +88,7 @@ final class NodeProcess extends ComputerProcess {
         });
     }
 
-    private Group assemble() {
+    private ApplicationGroup assemble() {
         EngineProvider first = world.engines.get(0).provider();
         Settings settings = Settings.of(first, world.settingsOf(first.name()));
         Executor diskLane = newDiskLane();
@@ -119,17 +121,17 @@ final class NodeProcess extends ComputerProcess {
                         random().split("core").nextLong());
         Engines engines =
                 new Engines(world.engines.stream().map(this::onLanes).toList(), world::settingsOf);
-        Group built =
+        ApplicationGroup built =
                 parts.add(
                         GroupBuilder.of(context, first.name(), engines)
-                                .sessions(SubmitLimits.DEFAULT.withTimeout(TIMEOUT))
                                 .lanes(name -> newLanes())
+                                .forApplication(SubmitLimits.DEFAULT.withTimeout(TIMEOUT))
                                 .clock(() -> 1_700_000_000_000L + world.fleet.now() / 1_000_000)
                                 .history(store::id)
                                 .historyIds(gate::historyIds)
                                 .build());
         built.start();
-        gate.guard(() -> built.engine().status().membership(), built::stopFor);
+        gate.guard(() -> built.group().engine().status().membership(), built.group()::stopFor);
         gate.start();
         return built;
     }
@@ -149,20 +151,20 @@ final class NodeProcess extends ComputerProcess {
         return () -> (task, bytes) -> later(task);
     }
 
-    private record Hosted(Group group) implements ReplicaRuntime.Group {
+    private record Hosted(ApplicationGroup group) implements ReplicaRuntime.Group {
         @Override
         public ConsensusEngine engine() {
-            return group.engine();
+            return group.group().engine();
         }
 
         @Override
         public ReplicaRuntime.Sessions sessions() {
-            return group.sessions().orElseThrow();
+            return group.sessions();
         }
 
         @Override
         public Transport transport() {
-            return group.context().transport();
+            return group.group().context().transport();
         }
 
         @Override
@@ -187,8 +189,12 @@ final class NodeProcess extends ComputerProcess {
         return node;
     }
 
+    GroupAdmin admin() {
+        return Objects.requireNonNull(group).admin();
+    }
+
     Group group() {
-        return Objects.requireNonNull(group);
+        return Objects.requireNonNull(group).group();
     }
 
     EngineStatus status() {
@@ -196,7 +202,7 @@ final class NodeProcess extends ComputerProcess {
     }
 
     FailedCommands failedCommands() {
-        return group().admin().failedCommands();
+        return admin().failedCommands();
     }
 
     /** Looks at the replica, as its application and its monitoring do. */

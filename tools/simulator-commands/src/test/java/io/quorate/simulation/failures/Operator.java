@@ -116,7 +116,7 @@ final class Operator {
         process.node().log("is asked for: " + task.name);
         process.run(() ->
                 task.call
-                        .apply(process.group().admin())
+                        .apply(process.admin())
                         .whenComplete((result, failure) -> {
                             fleet.log(task.name + " ends with " + failure);
                             if (failure == null && tasks.remove(task)) {
@@ -147,7 +147,7 @@ final class Operator {
         String engine = world.engines.get(++engineChanges % 2).provider().name();
         world.anyRunning(random)
                 .ifPresent(process ->
-                        process.run(() -> process.group().admin().changeEngine(engine, Map.of())));
+                        process.run(() -> process.admin().changeEngine(engine, Map.of())));
     }
 
     /** The call adds a learner, which is all that a later removal may have to undo. */
@@ -392,8 +392,7 @@ final class Operator {
         }
         process.node().log("is asked to reject " + step + " at " + position);
         process.run(() ->
-                process.group()
-                        .admin()
+                process.admin()
                         .rejectCommand(position)
                         .thenRun(() -> onOverruled(step, isMemberDown)));
     }
