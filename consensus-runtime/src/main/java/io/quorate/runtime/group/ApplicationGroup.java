@@ -125,7 +125,7 @@ public final class ApplicationGroup implements AutoCloseable {
         return new ReplicaSessions(
                 context,
                 plan.submitLimits,
-                plan.group.newLanes("submit"),
+                plan.group.submitLanes(),
                 plan.wallMillis,
                 database.map(GroupDatabase::owner).orElse(DatabaseOwner.NONE),
                 plan.historyIds);

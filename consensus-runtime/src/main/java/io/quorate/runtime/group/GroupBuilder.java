@@ -9,6 +9,7 @@ import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.GroupHost;
+import io.quorate.runtime.host.Housekeeping;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
 import java.util.Optional;
@@ -25,7 +26,8 @@ public final class GroupBuilder {
 
     Optional<Predicate<String>> isOwnHistory = Optional.empty();
     Function<String, Optional<String>> addressProblem = address -> Optional.empty();
-    private Function<String, Lanes> lanes = Lanes::withThreads;
+    private Function<String, Lanes> commandLanes = Lanes::withThreads;
+    private Function<String, Lanes> otherLanes;
 
     private GroupBuilder(
             EngineContext context,
@@ -34,6 +36,8 @@ public final class GroupBuilder {
         this.context = context;
         this.engines = engines;
         this.engine = engine;
+        Housekeeping own = new Housekeeping(context.self());
+        this.otherLanes = name -> own.lanes();
     }
 
     /**
@@ -44,13 +48,16 @@ public final class GroupBuilder {
     public static GroupBuilder of(EngineContext context, String firstEngine, Engines engines) {
         return new GroupBuilder(
                 context,
-                (wrapped, chosen) ->
-                        SwitchableEngine.onLanes(
-                                wrapped,
-                                firstEngine,
-                                engines,
-                                chosen.blockingLanes("generations-" + context.group())),
+                (wrapped, chosen) -> chosen.newSwitchable(wrapped, firstEngine, engines),
                 Optional.of(engines));
+    }
+
+    private SwitchableEngine newSwitchable(EngineContext wrapped, String first, Engines all) {
+        // The engine closes its lanes, but only once it exists.
+        return OpenParts.open(parts -> {
+            Lanes own = parts.add(blockingLanes("generations-" + context.group()));
+            return SwitchableEngine.onLanes(wrapped, first, all, own);
+        });
     }
 
     /** A group with the engine that {@code engine} creates. */
@@ -76,7 +83,14 @@ public final class GroupBuilder {
      * precedence.
      */
     public GroupBuilder lanes(Function<String, Lanes> source) {
-        lanes = source;
+        commandLanes = source;
+        otherLanes = source;
+        return this;
+    }
+
+    /** Runs all that no command waits for on the pool of the group's node. */
+    public GroupBuilder housekeeping(Housekeeping ofNode) {
+        otherLanes = name -> ofNode.lanes();
         return this;
     }
 
@@ -101,7 +115,9 @@ public final class GroupBuilder {
     }
 
     Lanes groupLanes() {
-        return newLanes("group-" + context.group());
+        return GroupHost.of(context)
+                .map(GroupHost::lanes)
+                .orElseGet(() -> ownLanes(otherLanes, "group-" + context.group()));
     }
 
     PeerCalls newCalls(Lanes own) {
@@ -115,16 +131,20 @@ public final class GroupBuilder {
                 context.seed());
     }
 
-    Lanes newLanes(String name) {
-        return GroupHost.of(context).map(GroupHost::lanes).orElseGet(() -> ownLanes(name));
+    Lanes submitLanes() {
+        return GroupHost.of(context)
+                .map(GroupHost::lanes)
+                .orElseGet(() -> ownLanes(commandLanes, "submit"));
     }
 
     /** New lanes whose loop may block on the disk. */
     Lanes blockingLanes(String name) {
-        return GroupHost.of(context).map(GroupHost::blockingLanes).orElseGet(() -> ownLanes(name));
+        return GroupHost.of(context)
+                .map(GroupHost::blockingLanes)
+                .orElseGet(() -> ownLanes(otherLanes, name));
     }
 
-    private Lanes ownLanes(String name) {
-        return lanes.apply(name + "-" + context.self());
+    private Lanes ownLanes(Function<String, Lanes> source, String name) {
+        return source.apply(name + "-" + context.self());
     }
 }

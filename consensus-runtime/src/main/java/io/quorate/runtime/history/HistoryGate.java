@@ -24,6 +24,7 @@ import io.quorate.api.support.TransferBudget;
 import io.quorate.runtime.dual.ChangeWatch;
 import io.quorate.runtime.dual.DualTransport;
 import io.quorate.runtime.host.EngineHold;
+import io.quorate.runtime.host.Housekeeping;
 import io.quorate.runtime.host.Lanes;
 import java.util.List;
 import java.util.Map;
@@ -151,17 +152,16 @@ public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
     }
 
     /**
-     * Creates a transport behind a gate that has a thread of its own.
+     * Creates a transport behind a gate that runs on its node's pool.
      *
      * @param transports creates the transport, given what it must present in its handshake
      */
-    public static HistoryGate withThread(
-            Setup setup, HistoryStore store, Function<UUID, Transport> transports) {
-        return open(
-                setup,
-                store,
-                transports.apply(store.boot()),
-                Lanes.withThreads("history-" + store.self().node()));
+    public static HistoryGate onPool(
+            Housekeeping pool,
+            Setup setup,
+            HistoryStore store,
+            Function<UUID, Transport> transports) {
+        return open(setup, store, transports.apply(store.boot()), pool.lanes());
     }
 
     // ---- the history ----

@@ -7,6 +7,7 @@ import io.quorate.runtime.host.thread.SerialLane;
 import io.quorate.runtime.host.thread.WorkerPool;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -21,8 +22,6 @@ final class LanePools implements LaneSource {
      * remain for snapshots received from peers.
      */
     private static final int BACKGROUND_THREADS = NodeBudget.SNAPSHOTS_MAX + 2;
-
-    private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final String name;
     private final ThreadSet threads = new ThreadSet();
@@ -58,12 +57,25 @@ final class LanePools implements LaneSource {
 
     @Override
     public Lanes lanes() {
-        return new PooledLanes(false);
+        SerialLane loop = new SerialLane(loopPasses.newLane());
+        return around(loop, loop::executeHereIfIdle);
     }
 
     @Override
     public Lanes blockingLanes() {
-        return new PooledLanes(true);
+        SerialLane loop = new SerialLane(blockingLoops);
+        return around(loop, loop);
+    }
+
+    /**
+     * @param whenDue hands a delayed task to the loop, on the timer's thread
+     */
+    private Lanes around(SerialLane loop, Executor whenDue) {
+        return new PooledLanes(
+                loop,
+                (delayNanos, task) -> timer.schedule(delayNanos, () -> whenDue.execute(task)),
+                new PooledLanes.Pools(applyPasses.newLane(), storage, background),
+                () -> {});
     }
 
     @Override
@@ -84,77 +96,6 @@ final class LanePools implements LaneSource {
             threads.awaitExit(Duration.ofNanos(deadline - System.nanoTime()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private final class PooledLanes implements Lanes {
-        private final boolean mayBlock;
-        private final SerialLane loop;
-        private final SerialLane applyLane = new SerialLane(applyPasses.newLane());
-        private final SerialLane storageLane = new SerialLane(storage);
-        private final SerialLane backgroundLane = new SerialLane(background);
-        private volatile boolean isApplyAbandoned;
-
-        PooledLanes(boolean mayBlock) {
-            this.mayBlock = mayBlock;
-            this.loop = new SerialLane(mayBlock ? blockingLoops : loopPasses.newLane());
-        }
-
-        @Override
-        public void loop(Runnable task) {
-            loop.execute(task);
-        }
-
-        @Override
-        public void loopHere(Runnable task) {
-            loop.runUnlessClosed(task);
-        }
-
-        @Override
-        public void loopAfter(long delayNanos, Runnable task) {
-            timer.schedule(
-                    delayNanos,
-                    mayBlock ? () -> loop.execute(task) : () -> loop.executeHereIfIdle(task));
-        }
-
-        @Override
-        public void apply(Runnable task) {
-            applyLane.execute(task);
-        }
-
-        @Override
-        public void storage(Runnable task) {
-            storageLane.execute(task);
-        }
-
-        @Override
-        public void background(Runnable task) {
-            backgroundLane.execute(task);
-        }
-
-        @Override
-        public long nanoTime() {
-            return System.nanoTime();
-        }
-
-        @Override
-        public boolean hasThreads() {
-            return true;
-        }
-
-        @Override
-        public void abandonApply() {
-            isApplyAbandoned = true;
-        }
-
-        @Override
-        public void close() {
-            List<SerialLane> all = List.of(loop, applyLane, storageLane, backgroundLane);
-            all.forEach(SerialLane::close);
-            long deadline = System.nanoTime() + CLOSE_NANOS;
-            all.stream()
-                    .filter(lane -> !(isApplyAbandoned && lane.equals(applyLane)))
-                    .forEach(lane -> lane.awaitEnd(deadline));
         }
     }
 }

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The production {@link Lanes}, with one thread for each lane. */
+/**
+ * The production {@link Lanes}, with one thread for each lane. Those of the storage lane and of the
+ * background lane end when they have been idle.
+ */
 public final class ThreadLanes implements Lanes {
 
     private static final Logger LOG = LoggerFactory.getLogger(ThreadLanes.class);
@@ -40,8 +43,13 @@ public final class ThreadLanes implements Lanes {
                             applyThread = thread;
                             threads.add(thread);
                         });
-        storage = DaemonThreads.serialExecutor(name + "-storage", threads::add);
-        background = DaemonThreads.serialExecutor(name + "-background", threads::add);
+        storage = DaemonThreads.occasionalExecutor(name + "-storage", this::onCreated);
+        background = DaemonThreads.occasionalExecutor(name + "-background", this::onCreated);
+    }
+
+    private void onCreated(Thread occasional) {
+        threads.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
+        threads.add(occasional);
     }
 
     @Override

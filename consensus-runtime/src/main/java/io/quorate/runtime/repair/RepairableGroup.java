@@ -18,7 +18,7 @@ import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.Housekeeping;
 import io.quorate.runtime.storage.DamagedStorage;
 import io.quorate.runtime.storage.RepairableStorage;
 import io.quorate.runtime.storage.WalStorageProvider;
@@ -54,12 +54,15 @@ public final class RepairableGroup {
     private final StorageContext context;
     private final int group;
     private final Engines engines;
+    private final Housekeeping housekeeping;
     private @Nullable RepairableStorage opened;
 
     /**
      * @param context as for {@link StoredGroup#open}
      */
-    public RepairableGroup(StorageContext context, int group, Engines engines) {
+    public RepairableGroup(
+            StorageContext context, int group, Engines engines, Housekeeping housekeeping) {
+        this.housekeeping = housekeeping;
         this.context = context;
         this.group = group;
         this.engines = engines;
@@ -152,11 +155,7 @@ public final class RepairableGroup {
     }
 
     private RepairLink link(Transport transport) {
-        return new RepairLink(
-                context.cluster(),
-                context.node(),
-                transport,
-                Lanes.withThreads("repair-" + context.node()));
+        return new RepairLink(context.cluster(), context.node(), transport, housekeeping.lanes());
     }
 
     /**
@@ -188,7 +187,8 @@ public final class RepairableGroup {
         HistoryStore store =
                 HistoryStore.ofDamagedGroup(
                         context.node(), storage, UUID.randomUUID(), stored.byLog().keySet());
-        return HistoryGate.withThread(
+        return HistoryGate.onPool(
+                housekeeping,
                 new HistoryGate.Setup(
                         context.cluster(), configured, GroupSettings.NONE, FoundingRule.MANUAL),
                 store,

@@ -17,6 +17,7 @@ import io.quorate.runtime.dual.DualTransportProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
 import io.quorate.runtime.group.Group;
+import io.quorate.runtime.host.Housekeeping;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.node.NodeStart;
 import io.quorate.runtime.repair.RepairableGroup;
@@ -33,13 +34,16 @@ public final class HostedReplicaRuntime implements ReplicaRuntime {
 
     @Override
     public Group startReplica(ReplicaPlan plan) {
+        Housekeeping housekeeping = new Housekeeping(plan.storageContext().node());
         return new SingleGroupHost(
                         plan,
+                        housekeeping,
                         repair(
                                 plan.engine(),
                                 plan.engineFactory(),
                                 plan.storage(),
-                                plan.storageContext()))
+                                plan.storageContext(),
+                                housekeeping))
                 .start();
     }
 
@@ -58,13 +62,24 @@ public final class HostedReplicaRuntime implements ReplicaRuntime {
             Optional<EngineFactory> factory,
             StorageProvider storage,
             StorageContext context) {
+        return repair(engine, factory, storage, context, new Housekeeping(context.node()));
+    }
+
+    private static Optional<LogRepair> repair(
+            EngineProvider engine,
+            Optional<EngineFactory> factory,
+            StorageProvider storage,
+            StorageContext context,
+            Housekeeping housekeeping) {
         if (!RepairableGroup.isOn(storage, context.settings()) || engine.logFormat().isEmpty()) {
             return Optional.empty();
         }
         return enginesOf(factory)
                 .map(engines ->
                         new ReplicaRepair(
-                                new RepairableGroup(context, 0, engines), storage, context.node()));
+                                new RepairableGroup(context, 0, engines, housekeeping),
+                                storage,
+                                context.node()));
     }
 
     @Override

@@ -29,6 +29,7 @@ import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.history.RestoreNotice;
+import io.quorate.runtime.host.Housekeeping;
 import io.quorate.runtime.rejoin.RejoinHost;
 import io.quorate.runtime.start.Opening;
 import io.quorate.runtime.start.ReplicaStart;
@@ -52,6 +53,7 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
     private boolean knowsFirstEngine;
 
     private final StorageContext context;
+    private final Housekeeping housekeeping;
     private final Optional<LogRepair> repair;
     private final EngineFactory factory;
 
@@ -60,8 +62,9 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
 
     private final RestoreNotice notice;
 
-    SingleGroupHost(ReplicaPlan plan, Optional<LogRepair> repair) {
+    SingleGroupHost(ReplicaPlan plan, Housekeeping housekeeping, Optional<LogRepair> repair) {
         this.plan = plan;
+        this.housekeeping = housekeeping;
         this.context = plan.storageContext();
         this.repair = repair;
         this.notice = new RestoreNotice(plan);
@@ -154,6 +157,7 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
         ApplicationGroup application =
                 parts.add(
                         builder(plan.context(storage, gate, gate.initialMembers()))
+                                .housekeeping(housekeeping)
                                 .joinPoints(gate::belongsTo)
                                 .addresses(plan.transport()::addressProblem)
                                 .forApplication(plan.submitLimits())
@@ -241,7 +245,8 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
     }
 
     private HistoryGate gate(HistoryStore store) {
-        return HistoryGate.withThread(
+        return HistoryGate.onPool(
+                housekeeping,
                 new HistoryGate.Setup(
                         context.cluster(),
                         plan.members().members(),

@@ -12,6 +12,8 @@ import java.util.function.Consumer;
  */
 public final class DaemonThreads {
 
+    private static final long IDLE_SECONDS = 2;
+
     private DaemonThreads() {}
 
     /** Creates a thread without starting it. */
@@ -48,5 +50,13 @@ public final class DaemonThreads {
                 new LinkedBlockingQueue<>(),
                 factory(name, onCreated),
                 new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    /** As {@link #serialExecutor}, for occasional work: its thread ends when it has been idle. */
+    public static ThreadPoolExecutor occasionalExecutor(String name, Consumer<Thread> onCreated) {
+        ThreadPoolExecutor executor = serialExecutor(name, onCreated);
+        executor.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+        executor.allowCoreThreadTimeOut(true);
+        return executor;
     }
 }

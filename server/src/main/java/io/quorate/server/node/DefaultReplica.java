@@ -15,6 +15,7 @@ import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.history.HistoryGate;
+import io.quorate.runtime.host.Housekeeping;
 import io.quorate.runtime.start.Opening;
 import io.quorate.server.access.Gate;
 import io.quorate.server.backup.NodeBackups;
@@ -99,7 +100,7 @@ final class DefaultReplica {
         return new KvReplica(
                 state,
                 home.log().isPresent()
-                        ? replicated(home, state.machine(), opening)
+                        ? replicated(home, state.machine(), opening, files.housekeeping())
                         : standalone(home, state.machine()));
     }
 
@@ -108,7 +109,8 @@ final class DefaultReplica {
         return new Consensus(engine, Optional.empty(), engine::start, engine::close);
     }
 
-    private static Consensus replicated(ReplicaHome home, StateMachine machine, Opening opening) {
+    private static Consensus replicated(
+            ReplicaHome home, StateMachine machine, Opening opening, Housekeeping housekeeping) {
         NodeConfig config = home.config();
         HistoryGate transport = home.node().history().orElseThrow();
         Engines engines = home.node().engines();
@@ -130,6 +132,7 @@ final class DefaultReplica {
         Group group =
                 GroupBuilder.of(context, first, engines)
                         .addresses(TransportChangeConfig.provider(config)::addressProblem)
+                        .housekeeping(housekeeping)
                         .joinPoints(transport::belongsTo)
                         .build();
         opening.guard(transport, group);

@@ -79,8 +79,11 @@ final class NodeFactory {
                         GroupSettings.of(first, settings),
                         new FoundingFiles(config).rule(store.isEmpty()),
                         problem -> {});
-        return HistoryGate.withThread(
-                setup, store, boot -> parts.connect(boot, stored.firstEngine()));
+        return HistoryGate.onPool(
+                parts.housekeeping(),
+                setup,
+                store,
+                boot -> parts.connect(boot, stored.firstEngine()));
     }
 
     @Singleton

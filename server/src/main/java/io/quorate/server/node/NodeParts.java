@@ -19,6 +19,7 @@ import io.quorate.kv.KvStoreProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.history.FirstEngine;
+import io.quorate.runtime.host.Housekeeping;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
@@ -38,9 +39,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Opens the store, the storage and the transport, both for a starting node and for its repair. */
-public record NodeParts(NodeConfig config) implements NodeRepair.Parts {
+public record NodeParts(NodeConfig config, Housekeeping housekeeping) implements NodeRepair.Parts {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeParts.class);
+
+    public NodeParts(NodeConfig config) {
+        this(config, new Housekeeping(config.self()));
+    }
 
     @Override
     public KvStore openStore() {

@@ -11,6 +11,7 @@ import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
+import io.quorate.runtime.host.Housekeeping;
 import io.quorate.runtime.repair.RepairableGroup;
 import io.quorate.runtime.start.ReplicaStart;
 import io.quorate.server.config.DeploymentMode;
@@ -49,6 +50,9 @@ public final class NodeRepair {
 
         /** Whether the damage is in the store. */
         boolean isInStore(ConsensusError.Corrupt damage);
+
+        /** The node's pool, which its repair shares with its gate and its first group. */
+        Housekeeping housekeeping();
     }
 
     private final NodeConfig config;
@@ -193,7 +197,8 @@ public final class NodeRepair {
                     new RepairableGroup(
                             parts.storageContext(),
                             ReservedGroups.SERVER_STATE,
-                            Engines.onClassPath(config::engineSettings));
+                            Engines.onClassPath(config::engineSettings),
+                            parts.housekeeping());
         }
         return files;
     }

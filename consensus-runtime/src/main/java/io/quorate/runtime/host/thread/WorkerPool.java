@@ -34,7 +34,7 @@ public final class WorkerPool implements Executor {
         this(threadsMax, Duration.ofSeconds(30), factory);
     }
 
-    WorkerPool(int threadsMax, Duration idle, ThreadFactory factory) {
+    public WorkerPool(int threadsMax, Duration idle, ThreadFactory factory) {
         this.idleNanos = idle.toNanos();
         this.threadsMax = threadsMax;
         this.factory = factory;
@@ -119,7 +119,7 @@ public final class WorkerPool implements Executor {
     }
 
     /** From now on, a thread exits as soon as it finds no task. */
-    synchronized void endIdleThreads() {
+    public synchronized void endIdleThreads() {
         keepsIdleThreads = false;
         idle.forEach(LockSupport::unpark);
     }

@@ -35,7 +35,7 @@ public final class WalThreads {
      */
     public WalThreads(String name, Closeable held) {
         this.commit = DaemonThreads.serialExecutor(name, own::add);
-        this.files = DaemonThreads.serialExecutor(name + "-files", own::add);
+        this.files = DaemonThreads.occasionalExecutor(name + "-files", own::add);
         this.timer = own.newTimer(name + "-timer");
         this.held = held;
     }

@@ -22,7 +22,7 @@ class LanesRaceTest {
 
     @RaceTest(
             @Planted(
-                    in = LanePools.class,
+                    in = PooledLanes.class,
                     right = ".forEach(lane -> lane.awaitEnd(deadline));",
                     wrong = ".count();"))
     void noTaskRunsOnSharedThreadsAfterClose() {
