@@ -22,20 +22,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The modules and the Javadoc offer the API that {@code docs/VERSIONS.md} lists, and no more. */
+/** The modules and the Javadoc offer the packages that {@code docs/api.txt} lists, and no more. */
 class ApiBoundaryTest {
 
     private static final List<Path> PUBLISHED = new ArrayList<>();
     private static final List<ModuleDescriptor> MODULES = new ArrayList<>();
-    private static List<String> api;
-    private static List<String> offeredEarlier;
+    private static PromisedApi promised;
+    private static Set<String> api;
 
     @BeforeAll
     static void readPromisesAndModules() throws IOException {
-        String versions = read("docs/VERSIONS.md");
-        String section = versions.substring(versions.indexOf("## The Java API"));
-        api = packagesIn(section, "(?m)\\| ((`[\\w.]+`(, )?)+) \\|$");
-        offeredEarlier = packagesIn(section, "offered them: (.*)");
+        promised = new PromisedApi();
+        api = promised.packages();
         for (Path folder : Checkout.modules().values()) {
             if (Files.isDirectory(folder.resolve("src/main/java"))
                     && !Files.readString(folder.resolve("pom.xml")).contains("deploy.skip>true")) {
@@ -50,12 +48,10 @@ class ApiBoundaryTest {
     }
 
     @Test
-    void onlyTheApiAndWhatWasOfferedEarlierIsExportedToAll() {
+    void onlyTheApiIsExportedToAll() {
         assertThat(exportedToAll())
                 .containsExactlyInAnyOrderElementsOf(
-                        Stream.concat(api.stream(), offeredEarlier.stream())
-                                .filter(packagesOfModules()::contains)
-                                .toList());
+                        api.stream().filter(packagesOfModules()::contains).toList());
     }
 
     /** The compiler cannot check these names, since it has not compiled those modules yet. */
@@ -143,13 +139,9 @@ class ApiBoundaryTest {
     @Test
     void firstPageOfTheJavadocNamesOnlyTypesOfTheApi() throws IOException {
         String overview = read("consensus-api/src/main/javadoc/overview.html");
-        InternalMarks marks = new InternalMarks(PUBLISHED);
         assertThat(matches(overview, "(io\\.quorate[a-z.]*\\.[A-Z]\\w*)"))
                 .isNotEmpty()
-                .allSatisfy(type -> {
-                    assertThat(load(type).getPackageName()).isIn(api);
-                    assertThat(marks.cover(type)).as("%s is internal", type).isFalse();
-                });
+                .isSubsetOf(promised.types());
     }
 
     private static Class<?> load(String name) throws ClassNotFoundException {
@@ -198,10 +190,6 @@ class ApiBoundaryTest {
             }
         }
         return sources;
-    }
-
-    private static List<String> packagesIn(String text, String listPattern) {
-        return matches(String.join(" ", matches(text, listPattern)), "`([\\w.]+)`");
     }
 
     private static List<String> matches(String text, String pattern) {

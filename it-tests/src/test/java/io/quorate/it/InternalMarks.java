@@ -70,8 +70,18 @@ final class InternalMarks {
                                 .map(module -> module.resolve(name))
                                 .filter(Files::exists)
                                 .findFirst()
+                                .filter(InternalMarks::mayHaveMarks)
                                 .map(InternalMarks::parse)
                                 .orElse(Set.of()));
+    }
+
+    /** Most files have none, and reading a file is much quicker than parsing it. */
+    private static boolean mayHaveMarks(Path source) {
+        try {
+            return isIn(Files.readString(source));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Set<String> parse(Path source) {

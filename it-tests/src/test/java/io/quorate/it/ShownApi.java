@@ -5,12 +5,16 @@ import static java.util.stream.Collectors.toSet;
 
 import io.quorate.testing.Checkout;
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.reflect.AccessFlag;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,27 +35,27 @@ final class ShownApi {
                        | examples/[^/]+/src/.*\\.(java|kt)\
                     """);
 
-    /** Outside these packages, a class only happens to have a name that the manual shows. */
-    private static final Pattern OFFERED =
-            Pattern.compile(
-                    """
-                    (?x) io\\.quorate\\.(
-                        api(\\.support)? | client | store\\.\\w+ | spring | micrometer | bench
-                      | runtime(\\.(core|host|restore))? | transport\\.\\w+ | testkit\\.\\w+
-                      | kv(\\.(client|grpc|thrift|protocol|protocol\\.batch|program|rocksdb))?
-                    )\\.[A-Z].*\
-                    """);
+    /** The guides name these only as a logger, a line of a stack trace, and a key in JSON. */
+    private static final Set<String> NO_TYPES = Set.of("EventLog", "StateLock", "Version");
 
     private static final Pattern CODE_IN_PAGE = Pattern.compile("(?s)```.*?```|`[^`]+`");
     private static final Pattern NAME = Pattern.compile("\\w+");
+    private static final Pattern NESTED_NAME = Pattern.compile("\\b(?=([A-Z]\\w*\\.[A-Z]\\w*))");
+    private static final Pattern QUALIFIED_NAME =
+            Pattern.compile("(io\\.quorate[a-z0-9.]*\\.[A-Z]\\w*)");
+    private static final Pattern DECLARED_NAME =
+            Pattern.compile("\\b(?:class|record|interface|enum) ([A-Z]\\w*)");
 
     private final List<Set<String>> namesByFile = new ArrayList<>();
     private final StringBuilder allCode = new StringBuilder();
     private final Set<String> returned = new HashSet<>();
+    private final Set<String> namesInPages = new HashSet<>();
+    private final Collection<Path> modules;
     private final InternalMarks marks;
 
     ShownApi(Path checkout) throws IOException {
-        marks = new InternalMarks(Checkout.modules(checkout).values());
+        modules = Checkout.modules(checkout).values();
+        marks = new InternalMarks(modules);
         try (Stream<Path> files = Files.walk(checkout)) {
             for (Path file : files.map(checkout::relativize).toList()) {
                 if (SHOWING.matcher(file.toString()).matches()) {
@@ -62,6 +66,9 @@ final class ShownApi {
                                     : text.replaceAll("(?s)/\\*.*?\\*/|//[^\n]*", "");
                     namesByFile.add(namesIn(code));
                     allCode.append(code);
+                    if (file.toString().endsWith(".md")) {
+                        namesInPages.addAll(namesIn(code));
+                    }
                 }
             }
         }
@@ -84,23 +91,78 @@ final class ShownApi {
         return type.replaceAll(".*[.$]", "");
     }
 
-    /** Adds the types that shown methods return. */
-    void addReturned(List<String> types) {
-        for (String type : types) {
-            if (OFFERED.matcher(type).matches() && !marks.cover(type)) {
-                returned.add(type);
+    /**
+     * The public types of Quorate that are shown and not listed. Examples import what they use. A
+     * page has only simple names, so a name there means a listed type or a class of the manual's
+     * own if there is one. A single word, such as {@code Command}, is too common to mean a type
+     * outside the packages of the list.
+     */
+    Set<String> typesMissingIn(PromisedApi api) throws IOException {
+        Set<String> qualified = found(QUALIFIED_NAME);
+        Set<String> nested = found(NESTED_NAME);
+        Set<String> taken = found(DECLARED_NAME);
+        api.types().forEach(type -> taken.add(simpleNameOf(type)));
+        Set<String> packages = api.packages();
+        Set<String> missing = new TreeSet<>();
+        for (Path module : modules) {
+            Path classes = module.resolve("target/classes");
+            for (Path file : classFilesIn(classes)) {
+                String type = classes.relativize(file).toString().replace('/', '.');
+                type = type.substring(0, type.length() - ".class".length());
+                String folder = PromisedApi.packageOf(type);
+                String name = type.substring(folder.length() + 1);
+                boolean isShown;
+                if (name.contains("$")) {
+                    isShown =
+                            api.has(type.substring(0, type.lastIndexOf('$')))
+                                    && nested.contains(name.replace('$', '.'));
+                } else {
+                    boolean isDistinct = packages.contains(folder) || name.matches(".+[A-Z].*");
+                    isShown =
+                            qualified.contains(type)
+                                    || (isDistinct
+                                            && namesInPages.contains(name)
+                                            && !taken.contains(name));
+                }
+                if (isShown && !api.has(type) && !NO_TYPES.contains(name) && isPublic(file)) {
+                    missing.add(type);
+                }
             }
+        }
+        return missing;
+    }
+
+    private Set<String> found(Pattern pattern) {
+        Set<String> names = new HashSet<>();
+        pattern.matcher(allCode).results().forEach(match -> names.add(match.group(1)));
+        return names;
+    }
+
+    /** Leaves out the classes of the examples that are modules of the build. */
+    private static List<Path> classFilesIn(Path classes) throws IOException {
+        Path ours = classes.resolve("io/quorate");
+        if (!Files.isDirectory(ours)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.walk(ours)) {
+            return files.filter(file -> file.toString().endsWith(".class"))
+                    .filter(file -> !ours.relativize(file).toString().startsWith("example"))
+                    .toList();
         }
     }
 
-    boolean has(String type) {
-        return returned.contains(type) || has(type, simpleNameOf(type));
+    private static boolean isPublic(Path classFile) throws IOException {
+        return ClassFile.of().parse(classFile).flags().has(AccessFlag.PUBLIC);
+    }
+
+    /** Adds the types that shown methods return. */
+    void addReturned(List<String> types) {
+        returned.addAll(types);
     }
 
     boolean has(String type, String member) {
         String outermost = simpleNameOf(type.replaceAll("\\$.*", ""));
-        return OFFERED.matcher(type).matches()
-                && namesByFile.stream()
+        return namesByFile.stream()
                         .anyMatch(names -> names.contains(outermost) && names.contains(member))
                 && !marks.cover(type);
     }
@@ -110,8 +172,12 @@ final class ShownApi {
         return (isCalled || has(type, name)) && !marks.cover(type, name + "/" + parameters);
     }
 
-    boolean isConstructed(String type) {
-        return follows("new|extends", type);
+    boolean hasField(String type, String name) {
+        return has(type, name) && !marks.cover(type, name);
+    }
+
+    boolean hasConstructor(String type, int parameters) {
+        return follows("new|extends", type) && !marks.cover(type, "<init>/" + parameters);
     }
 
     boolean isImplemented(String type) {
