@@ -21,6 +21,10 @@ public interface PlainCore<M> extends ProtocolCore<M> {
     @Override
     default void restore(SnapshotInfo snapshot) {}
 
+    /** The members never change, so no older membership can mislead an election. */
+    @Override
+    default void joinedAt(long position) {}
+
     @Override
     default Bytes snapshotHeader(long position) {
         return Bytes.EMPTY;

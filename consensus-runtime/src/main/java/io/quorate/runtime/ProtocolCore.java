@@ -1,6 +1,7 @@
 package io.quorate.runtime;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
 import io.quorate.api.SnapshotInfo;
 
 /**
@@ -32,15 +33,33 @@ public interface ProtocolCore<M> extends Input.Handler<M> {
      * Says that this replica has joined a running group at a position. Called before {@link
      * #start}. The core must start no election until its log reaches that far: an older membership
      * may name an earlier replica of this node as the only voter.
+     *
+     * <p>The default refuses to start such a replica.
+     *
+     * @param position 0 if the replica is a founder, or has caught up
      */
-    default void joinedAt(long position) {}
+    default void joinedAt(long position) {
+        if (position > 0) {
+            throw new ConsensusError.Invalid(
+                            "this replica cannot join a running group: "
+                                    + getClass().getName()
+                                    + " must implement ProtocolCore.joinedAt")
+                    .asException();
+        }
+    }
 
     /**
      * Says that the state may have had data before position 1, which only its founding voters have.
      * Called before {@link #start}. The core must send any other node a snapshot, and never
      * position 1.
+     *
+     * @throws UnsupportedOperationException by default. The host then runs the founding voters, but
+     *     refuses to change the members, and to start any other replica without a state
      */
-    default void mayHaveInitialData() {}
+    default void mayHaveInitialData() {
+        throw new UnsupportedOperationException(
+                getClass().getName() + " must implement ProtocolCore.mayHaveInitialData");
+    }
 
     /**
      * Starts the protocol after the replay.

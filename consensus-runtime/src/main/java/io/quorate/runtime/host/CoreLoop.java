@@ -126,6 +126,9 @@ final class CoreLoop<M> implements Loop<M> {
     /** False once the {@link EngineHold} has let go. */
     private boolean mayBeHeld = true;
 
+    /** Set if the core would not bring the state's initial data to a new member. */
+    private volatile @Nullable ConsensusError whyMembersAreFixed;
+
     /** How many items of the current batch have been started. */
     private int begun;
 
@@ -266,7 +269,7 @@ final class CoreLoop<M> implements Loop<M> {
         effects.reset(log.lastLsn(), applied);
         requests.ticked();
         GroupHost.of(context).ifPresent(host -> core.joinedAt(host.joinedAt()));
-        InitialData.of(context.stateMachine()).ifPresent(data -> core.mayHaveInitialData());
+        InitialData.of(context.stateMachine()).ifPresent(data -> announceInitialData(applied));
         core.start(applied, effects);
         core.checkInvariants();
         board.running();
@@ -278,6 +281,26 @@ final class CoreLoop<M> implements Loop<M> {
         ticks.begin();
         sleep.begin();
         mailbox.open();
+    }
+
+    /**
+     * A core that ignores the initial data would send position 1 to a replica that lacks them, and
+     * the states would differ. So its group may consist only of the founding voters.
+     */
+    private void announceInitialData(long applied) {
+        try {
+            core.mayHaveInitialData();
+        } catch (UnsupportedOperationException e) {
+            ConsensusError why =
+                    new ConsensusError.Invalid(
+                            "a state on disk may have data that only the founding voters have, and"
+                                    + " the engine cannot bring them to another member: "
+                                    + e.getMessage());
+            if (applied == 0 && !context.initialMembers().voters().contains(context.self())) {
+                throw why.asException();
+            }
+            whyMembersAreFixed = why;
+        }
     }
 
     /** Cancels slow tasks, such as writing a snapshot. May be called on any thread. */
@@ -314,6 +337,11 @@ final class CoreLoop<M> implements Loop<M> {
 
     void changeMembership(
             MembershipChange change, long deadlineNanos, CompletableFuture<Membership> outcome) {
+        ConsensusError why = whyMembersAreFixed;
+        if (why != null && !change.forced()) {
+            outcome.completeExceptionally(why.asException());
+            return;
+        }
         put(
                 requests.changeMembership(
                         change, deadlineNanos, outcome, () -> core.status().membership()));

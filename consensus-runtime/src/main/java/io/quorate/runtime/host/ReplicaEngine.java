@@ -131,6 +131,15 @@ public final class ReplicaEngine<M>
         replicableBytesMax = Math.min(replicableBytesMax, bytes);
     }
 
+    /**
+     * Internal. What this engine is built from, for the conformance kit.
+     *
+     * @hidden
+     */
+    public EngineSpec<M> spec() {
+        return spec;
+    }
+
     @Override
     public String name() {
         return spec.name();

@@ -4,17 +4,21 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.host.apply.InitialData;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A state machine that is the list of all commands. */
-public final class Journal implements StateMachine {
+public final class Journal implements StateMachine, InitialData.Source {
 
+    boolean hasInitialData;
     public String content = "";
     public long position;
     public final List<Integer> batchSizes = new ArrayList<>();
@@ -31,6 +35,13 @@ public final class Journal implements StateMachine {
     Runnable afterApply = () -> {};
 
     public int padding;
+
+    @Override
+    public Optional<InitialData> initialData() {
+        return hasInitialData
+                ? Optional.of(() -> CompletableFuture.completedFuture(null))
+                : Optional.empty();
+    }
 
     @Override
     public long lastApplied() {

@@ -134,6 +134,16 @@ public class WitnessedCore implements ProtocolCore<PaxosMessage> {
     }
 
     @Override
+    public void joinedAt(long position) {
+        core.joinedAt(position);
+    }
+
+    @Override
+    public void mayHaveInitialData() {
+        core.mayHaveInitialData();
+    }
+
+    @Override
     public void start(long applied, Effects<PaxosMessage> effects) {
         core.start(applied, around(effects));
     }

@@ -55,6 +55,16 @@ final class ObservedCore<M> implements ProtocolCore<M> {
     }
 
     @Override
+    public void joinedAt(long position) {
+        core.joinedAt(position);
+    }
+
+    @Override
+    public void mayHaveInitialData() {
+        core.mayHaveInitialData();
+    }
+
+    @Override
     public void start(long applied, Effects<M> effects) {
         decided = applied;
         long state = process.machineState().position();

@@ -29,6 +29,11 @@ public final class CommandList implements StateMachine {
         beforeApply = action;
     }
 
+    /** Gives the state data before position 1. */
+    synchronized void beginWith(String data) {
+        commands.add(data);
+    }
+
     /** All commands so far. */
     public synchronized List<String> all() {
         return List.copyOf(commands);

@@ -40,6 +40,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -118,7 +119,10 @@ public final class EngineCluster implements AutoCloseable {
     }
 
     public void start(NodeId id) {
-        Node node = create(id);
+        start(id, create(id));
+    }
+
+    void start(NodeId id, Node node) {
         running.put(id, node);
         node.engine().start();
         node.transport().start();
@@ -126,14 +130,20 @@ public final class EngineCluster implements AutoCloseable {
 
     /** Creates a node with all its parts, without starting it or adding it to the cluster. */
     public Node create(NodeId id) {
+        return create(id, ids.stream().map(this::voter).toList(), world.engines()::create);
+    }
+
+    Member voter(NodeId id) {
+        return Member.voter(id, world.address(cluster, id));
+    }
+
+    Node create(NodeId id, List<Member> members, Function<EngineContext, ConsensusEngine> factory) {
         EngineProvider engines = world.engines();
         Storage storage = openStorage(id, engines.name());
-        List<Member> members = new ArrayList<>();
-        ids.forEach(member -> members.add(Member.voter(member, world.address(cluster, member))));
         Transport transport = createTransport(id, storage, members);
         CommandList commands = new CommandList();
         ConsensusEngine engine =
-                engines.create(
+                factory.apply(
                         new EngineContext(
                                 cluster,
                                 0,

@@ -448,6 +448,25 @@ public abstract class EngineTck {
         }
     }
 
+    /** Checks {@link io.quorate.runtime.ProtocolCore#joinedAt}. */
+    @Test
+    void aReplicaThatHasJoinedStartsNoElectionBeforeItHasCaughtUp() {
+        assumeCan(Capability.MEMBERSHIP_CHANGE);
+        try (EngineCluster cluster = cluster(1)) {
+            new JoinChecks(cluster, world().engines()).requireNoEarlyElection();
+        }
+    }
+
+    /** Checks {@link io.quorate.runtime.ProtocolCore#mayHaveInitialData}. */
+    @Test
+    void aNewMemberGetsTheDataThatTheFoundersBeganWith() {
+        assumeCan(Capability.MEMBERSHIP_CHANGE);
+        assumeCan(Capability.SNAPSHOT);
+        try (EngineCluster cluster = cluster(2)) {
+            new JoinChecks(cluster, world().engines()).requireInitialDataAtANewMember();
+        }
+    }
+
     @Test
     void statusAndExplanationAgreeWithWhatHappened() {
         try (EngineCluster cluster = cluster(3).startAll()) {
