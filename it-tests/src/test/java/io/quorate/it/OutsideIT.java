@@ -54,7 +54,24 @@ class OutsideIT {
         assertThat(built).contains("BUILD SUCCESS");
         assertThat(testsRun(built)).as(built).hasSizeGreaterThan(3).doesNotContain(0);
         assertThat(counted("5\n7\n")).contains("node 1 leads").contains("\n12\n");
+        assertEngineRunsInSimAndCompare();
         assumingThat(NetworkNamespace.isAvailable(), this::assertCounterStartsBeyondLoopback);
+    }
+
+    private void assertEngineRunsInSimAndCompare() throws IOException, InterruptedException {
+        Path built = directory.resolve("engine/target");
+        Map<String, String> plugins =
+                Map.of(
+                        "QUORATE_PLUGINS",
+                        built.resolve("classes") + ":" + built.resolve("test-classes"));
+        for (String words :
+                List.of(
+                        "sim --engine primary --seeds 2",
+                        "compare --engines primary,raft --outstanding 1 --times 1")) {
+            Quorate.Result result = Quorate.run(directory, plugins, words.split(" ", -1));
+            assertThat(result.exit()).as(result.out() + result.err()).isZero();
+            assertThat(result.out()).contains("primary");
+        }
     }
 
     private void assertCounterStartsBeyondLoopback() throws IOException {
