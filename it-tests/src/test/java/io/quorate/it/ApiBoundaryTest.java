@@ -34,6 +34,8 @@ class ApiBoundaryTest {
     static void readPromisesAndModules() throws IOException {
         promised = new PromisedApi();
         api = promised.packages();
+        // The server is no module and has no Javadoc: its guide says how to embed a node.
+        api.removeIf(name -> name.startsWith("io.quorate.server."));
         for (Path folder : Checkout.modules().values()) {
             if (Files.isDirectory(folder.resolve("src/main/java"))
                     && !Files.readString(folder.resolve("pom.xml")).contains("deploy.skip>true")) {
