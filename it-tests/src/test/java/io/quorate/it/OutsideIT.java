@@ -67,7 +67,7 @@ class OutsideIT {
         for (String words :
                 List.of(
                         "sim --engine primary --seeds 2",
-                        "compare --engines primary,raft --outstanding 1 --times 1")) {
+                        "compare --engines primary,raft --course plain --times 1")) {
             Quorate.Result result = Quorate.run(directory, plugins, words.split(" ", -1));
             assertThat(result.exit()).as(result.out() + result.err()).isZero();
             assertThat(result.out()).contains("primary");
