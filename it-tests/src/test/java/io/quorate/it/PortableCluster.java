@@ -78,6 +78,19 @@ final class PortableCluster implements AutoCloseable {
                 Files.createDirectories(folder).resolve("quorate.toml"), CONFIG.formatted(name));
     }
 
+    /** Restores a backup as a new cluster in a folder, and starts that. */
+    static PortableCluster restored(Path folder, String... source) throws IOException {
+        Path config = create(folder, "restored");
+        Quorate.Result result =
+                Quorate.runHere(
+                        Stream.concat(
+                                        Stream.of("cluster", "restore", "--config=" + config),
+                                        Stream.of(source))
+                                .toArray(String[]::new));
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        return new PortableCluster(config);
+    }
+
     Node node(int id) {
         return nodes.get(id - 1);
     }

@@ -171,7 +171,7 @@ final class RecordedApplication {
                 notes);
     }
 
-    private static ReplicaNode node(Path folder, NodeId id) {
+    static ReplicaNode node(Path folder, NodeId id) {
         return ReplicaNode.builder(id, MEMBERS, folder.resolve("node-" + id))
                 .engine("raft")
                 .transport("inmemory")

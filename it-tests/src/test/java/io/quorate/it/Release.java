@@ -50,7 +50,7 @@ record Release(String version, Optional<String> commit) {
                 .orElseThrow();
     }
 
-    /** The releases that must have a record of their data. */
+    /** The releases that {@link ReleaseRecorder} has recorded. */
     static List<Release> recorded() {
         return since(FIRST_RECORDED);
     }

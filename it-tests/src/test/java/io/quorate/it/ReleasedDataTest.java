@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -128,14 +127,6 @@ class ReleasedDataTest {
     }
 
     private PortableCluster restored(String... source) throws IOException {
-        Path config = PortableCluster.create(folder.resolve("restored"), "restored");
-        Quorate.Result result =
-                Quorate.runHere(
-                        Stream.concat(
-                                        Stream.of("cluster", "restore", "--config=" + config),
-                                        Stream.of(source))
-                                .toArray(String[]::new));
-        assertThat(result.exit()).as(result.out() + result.err()).isZero();
-        return new PortableCluster(config);
+        return PortableCluster.restored(folder.resolve("restored"), source);
     }
 }

@@ -145,7 +145,7 @@ class UpgradeIT {
         }
     }
 
-    /** No record has the folders of 0.3.0, so that release writes them here. */
+    /** The refusal of a running peer is what no record can show. */
     @ParameterizedTest
     @CsvSource({"raft, grpc", "paxos, thrift"})
     void aClusterOf030RefusesARollingUpgradeAndIsUpgradedAllAtOnce(String engine, String transport)
