@@ -3,7 +3,6 @@ package io.quorate.server.config;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.server.dialect.Numbers;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,8 +16,6 @@ import java.util.TreeMap;
  * @param mistakes the mistakes, each of which keeps a node from starting
  * @param warnings settings that work, but that a careful operator would change
  * @param numbers how the file numbers the members
- * @param legacyFolders the folders of nodes that the first release left outside of {@code
- *     server.data_dir}; see {@link LegacyPaths}
  * @param references the values that name environment variables
  */
 public record Config(
@@ -28,7 +25,6 @@ public record Config(
         List<Mistake> mistakes,
         List<String> warnings,
         Numbers numbers,
-        Map<NodeId, Path> legacyFolders,
         References references) {
 
     public Config {
@@ -37,7 +33,6 @@ public record Config(
         members = List.copyOf(members);
         mistakes = List.copyOf(mistakes);
         warnings = warnings.stream().distinct().toList();
-        legacyFolders = Map.copyOf(legacyFolders);
     }
 
     /**

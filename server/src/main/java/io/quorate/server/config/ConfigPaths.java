@@ -1,30 +1,23 @@
 package io.quorate.server.config;
 
-import io.quorate.api.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Optional;
 
-/**
- * Resolves the paths in a config file: a relative path is relative to that file, unless {@link
- * LegacyPaths} finds that the config was written for Quorate's first release, which resolved it
- * differently.
- */
+/** Resolves the paths in a config file: a relative path is relative to that file. */
 final class ConfigPaths {
     private final Path folder;
-    private final LegacyPaths legacy;
+    private final MisplacedData misplaced;
 
     /**
      * Creates the resolver for one config file.
      *
      * @param text the content of the file
-     * @param warning receives the text of each warning
      */
-    ConfigPaths(Path file, String text, Path workingDirectory, Consumer<String> warning) {
+    ConfigPaths(Path file, String text, Path workingDirectory) {
         this.folder = folderOf(file);
-        this.legacy = new LegacyPaths(file, text, folder, workingDirectory, warning);
+        this.misplaced = new MisplacedData(file, text, workingDirectory);
     }
 
     /**
@@ -47,7 +40,7 @@ final class ConfigPaths {
         return parent == null ? found : parent;
     }
 
-    /** Resolves a path relative to the config file, without the guesses of {@link LegacyPaths}. */
+    /** Resolves a path relative to the config file. */
     Path resolve(String given) {
         Path path = Path.of(given);
         return path.isAbsolute() ? path : PlainPath.of(folder.resolve(path));
@@ -56,30 +49,25 @@ final class ConfigPaths {
     /**
      * Resolves {@code server.data_dir}.
      *
-     * @throws IllegalArgumentException if the directory may hold the data of another cluster; the
-     *     message is worded to follow the setting's name
+     * @throws IllegalArgumentException if the config's nodes have data elsewhere; the message is
+     *     worded to follow the setting's name
      */
     String data(String given) {
-        Path normal = resolve(given);
-        return legacy.dataDirectory(Path.of(given), normal).orElse(normal).toString();
-    }
-
-    /**
-     * The nodes' folders that Quorate's first release created outside the directory that {@link
-     * #data} returns.
-     */
-    Map<NodeId, Path> legacyFolders(String given) {
-        return legacy.nodeFolders(Path.of(given), resolve(given));
+        Path resolved = resolve(given);
+        Optional<Path> other = misplaced.find(Path.of(given), resolved);
+        if (other.isPresent()) {
+            throw new IllegalArgumentException(
+                    "leads to %s, but there are data of nodes in %s; to go on with those, write data_dir = \"%s\" under [server]; otherwise move them away"
+                            .formatted(resolved, other.get(), other.get()));
+        }
+        return resolved.toString();
     }
 
     /**
      * Resolves the path in a setting other than {@code server.data_dir}. The path may contain
      * {@code {node}} for a node's ID.
      */
-    String file(String key, String given) {
-        Path normal = resolve(given);
-        return given.isEmpty()
-                ? ""
-                : legacy.file(key, Path.of(given), normal).orElse(normal).toString();
+    String file(String given) {
+        return given.isEmpty() ? "" : resolve(given).toString();
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.server.config;
 import io.quorate.api.ClusterId;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.Member;
-import io.quorate.api.NodeId;
 import io.quorate.api.Provider;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
@@ -34,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigReader {
 
     /**
-     * A comment line for config files. In a file that has it, relative paths are never looked up in
-     * the working directory, as they may be for old configs; see {@link LegacyPaths}.
+     * A comment line for config files. For a file that has it, data in the working directory are
+     * not taken for {@link MisplacedData}.
      */
     public static final String RELATIVE_PATHS = "# Paths are relative to this file";
 
@@ -119,7 +118,6 @@ public final class ConfigReader {
         private final Map<String, String> values = new TreeMap<>();
         private final Set<String> faulty = new TreeSet<>();
         private final Map<String, String> origins = new TreeMap<>();
-        private Map<NodeId, Path> legacyFolders = Map.of();
 
         Reading(ConfigSources sources) {
             this.sources = sources;
@@ -186,14 +184,12 @@ public final class ConfigReader {
                     sources.reported(mistakes),
                     sources.printable(warnings),
                     sources.numbers,
-                    legacyFolders,
                     sources.references());
         }
 
         private boolean hasData() {
-            return !legacyFolders.isEmpty()
-                    || (areValid(ConfigSchema.DATA_DIR)
-                            && !NodeFolder.allIn(Path.of(text(ConfigSchema.DATA_DIR))).isEmpty());
+            return areValid(ConfigSchema.DATA_DIR)
+                    && !NodeFolder.allIn(Path.of(text(ConfigSchema.DATA_DIR))).isEmpty();
         }
 
         /** Lets a provider check its settings against each other, if each is valid by itself. */
@@ -297,9 +293,8 @@ public final class ConfigReader {
             try {
                 if (key.equals(ConfigSchema.DATA_DIR)) {
                     values.put(key, paths.data(path));
-                    legacyFolders = paths.legacyFolders(path);
                 } else {
-                    values.put(key, paths.file(key, path));
+                    values.put(key, paths.file(path));
                 }
             } catch (IllegalArgumentException e) {
                 mistake(key, String.valueOf(e.getMessage()));

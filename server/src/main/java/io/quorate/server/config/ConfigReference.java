@@ -36,8 +36,8 @@ public final class ConfigReference {
             A path loses those at its ends, unless it exists with them.
 
             Paths in the file are relative to the file; others are relative to the working \
-            directory. Data that an earlier version kept in the working directory is used \
-            there, with a warning, unless the config has the line \
+            directory. A config is refused if its `server.data_dir` would lead to data of nodes \
+            from the working directory instead, unless it has the line \
             `# Paths are relative to this file`.
 
             ## Variables in values

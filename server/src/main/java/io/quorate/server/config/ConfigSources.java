@@ -104,10 +104,7 @@ final class ConfigSources {
         SavedToml saved;
         try {
             saved = SavedToml.read(file);
-            paths =
-                    new ConfigPaths(
-                            file, saved.text(), Path.of("").toAbsolutePath(), warnings::add);
-
+            paths = new ConfigPaths(file, saved.text(), Path.of("").toAbsolutePath());
         } catch (IOException e) {
             mistakes.add(new Mistake(file.toString(), "the file", "cannot be read: " + reason(e)));
             return;

@@ -50,7 +50,6 @@ final class HeapDefaults {
                 config.mistakes(),
                 config.warnings(),
                 config.numbers(),
-                config.legacyFolders(),
                 config.references());
     }
 }

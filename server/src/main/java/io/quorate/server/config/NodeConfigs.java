@@ -81,7 +81,7 @@ public final class NodeConfigs {
                 config.text(ConfigSchema.STORE),
                 settings,
                 engineSettings(config),
-                LegacyPaths.nodeFolder(config, self),
+                Path.of(config.text(ConfigSchema.DATA_DIR)).resolve("node-" + self),
                 clientAddress(config, members, self),
                 frontEnds(config, self),
                 clients(config, self),

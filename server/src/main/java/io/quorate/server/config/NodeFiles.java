@@ -46,8 +46,6 @@ public final class NodeFiles {
      */
     public static List<Mistake> mistakes(Config config, NodeId self) {
         NodeFiles files = new NodeFiles(config, self);
-        LegacyPaths.ambiguity(config, self)
-                .ifPresent(problem -> files.mistake(ConfigSchema.DATA_DIR, problem));
         files.checkClients();
         files.checkPeers();
         files.checkExpiry(Instant.now());

@@ -97,21 +97,6 @@ public final class NodeFolder {
         }
     }
 
-    /**
-     * The non-empty node folders in a {@code server.data_dir} that this config may use. A folder
-     * whose node was last started with another config is left out.
-     */
-    static Map<NodeId, Path> availableTo(Path config, Path dataDirectory) {
-        Map<NodeId, Path> available = new TreeMap<>();
-        allIn(dataDirectory)
-                .forEach((node, folder) -> {
-                    if (folder.otherConfig(config).isEmpty()) {
-                        available.put(node, folder.folder);
-                    }
-                });
-        return available;
-    }
-
     /** The nodes that keep files in a {@code server.data_dir}. */
     static Map<NodeId, NodeFolder> allIn(Path dataDirectory) {
         Map<NodeId, NodeFolder> nodes = new TreeMap<>();

@@ -1,0 +1,69 @@
+package io.quorate.server.config;
+
+import io.quorate.api.support.TypedText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the data of a config of 0.1.0 where {@code server.data_dir} does not lead, so that no node
+ * starts empty beside them. That release took relative paths from the working directory. Its {@code
+ * init} wrote absolute ones, which stay behind when the cluster's folder is moved or copied.
+ *
+ * @param text the content of the file {@code config}
+ */
+record MisplacedData(Path config, String text, Path workingDirectory) {
+
+    /** The comment in which that {@code init} named the folder of the config. */
+    private static final Pattern OWN_FOLDER =
+            Pattern.compile(
+                    "(?m)^# .*quorate (?:serve --config|config check) (/.*)/quorate\\.toml"
+                            + "(?: --node 1)?\\s*$");
+
+    /**
+     * Another directory with nodes of this config; empty if there is none.
+     *
+     * @param given {@code server.data_dir} as it is written
+     * @param resolved where it leads
+     */
+    Optional<Path> find(Path given, Path resolved) {
+        return (given.isAbsolute() ? movedWithConfig(given) : inWorkingDirectory(given))
+                .filter(other -> !isSame(other, resolved))
+                .filter(this::hasOwnNodes);
+    }
+
+    private Optional<Path> movedWithConfig(Path given) {
+        Matcher own = OWN_FOLDER.matcher(text);
+        if (!own.find() || !given.startsWith(own.group(1))) {
+            return Optional.empty();
+        }
+        Path within = Path.of(own.group(1)).relativize(given);
+        return Optional.of(ConfigPaths.folderOf(config).resolve(within));
+    }
+
+    private Optional<Path> inWorkingDirectory(Path given) {
+        boolean isRuledOut =
+                text.lines()
+                        .map(TypedText::plain)
+                        .anyMatch(line -> line.startsWith(ConfigReader.RELATIVE_PATHS));
+        return isRuledOut
+                ? Optional.empty()
+                : Optional.of(PlainPath.of(workingDirectory.resolve(given)));
+    }
+
+    private boolean hasOwnNodes(Path directory) {
+        return NodeFolder.allIn(directory).values().stream()
+                .anyMatch(node -> node.otherConfig(config).isEmpty());
+    }
+
+    private static boolean isSame(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException oneIsMissing) {
+            return false;
+        }
+    }
+}
