@@ -13,7 +13,7 @@
  *       clocks, and {@code program} their programs. {@code record} has the records that they keep
  *       in the replicated state.
  *   <li>Protecting the data: {@code history}, {@code disk}, {@code digest}, {@code repair}, {@code
- *       trial}, {@code backup}. {@code legacy} has what only peers of 0.5.0 and earlier need.
+ *       trial}, {@code backup}. {@code legacy} has what only peers of 0.6.0 need.
  *   <li>Namespaces: {@code catalog} lists them, {@code placement} changes them, {@code namespace}
  *       runs their replicas, {@code paging} holds their histories, and {@code route} and {@code
  *       tunnel} bring clients there.

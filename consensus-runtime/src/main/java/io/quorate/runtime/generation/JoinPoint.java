@@ -121,22 +121,6 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
     }
 
     /**
-     * Writes this join point into a new storage, which must have been opened for the engine {@link
-     * Generation#origin}. The storage is marked as the replacement of the lost one only at the end.
-     * So if this call is interrupted, the peers still detect that the node has lost its data.
-     */
-    public void writeTo(Storage storage, int group, Engines engines, State state)
-            throws IOException {
-        requireSupport(engines);
-        try (SnapshotStore.Draft draft =
-                snapshotsIn(storage, group).create(snapshot.position(), snapshot.header())) {
-            state.writeTo(draft.out());
-            draft.publish();
-        }
-        completeIn(storage, group, engines);
-    }
-
-    /**
      * Throws unless this node has the engines to begin at this point. Internal.
      *
      * @hidden
@@ -167,8 +151,10 @@ public record JoinPoint(Generation generation, SnapshotInfo snapshot, long epoch
     }
 
     /**
-     * The rest of {@link #writeTo}, once the snapshot is {@linkplain #snapshotsIn stored}.
-     * Internal.
+     * Completes a new storage, once the snapshot is {@linkplain #snapshotsIn stored}. The storage
+     * must have been opened for the engine {@link Generation#origin}. It is marked as the
+     * replacement of the lost one only at the end. So if this call is interrupted, the peers still
+     * detect that the node has lost its data. Internal.
      *
      * @hidden
      */

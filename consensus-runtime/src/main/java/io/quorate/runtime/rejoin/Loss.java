@@ -40,7 +40,7 @@ public record Loss(Optional<String> history, boolean hasData, Optional<JoinPoint
     }
 
     /** Call it before the new storage gets a log. It forgets {@link #begun}. */
-    public static void markPartOfState(Storage storage) {
+    static void markPartOfState(Storage storage) {
         storage.putNote(KEY, Bytes.EMPTY);
     }
 

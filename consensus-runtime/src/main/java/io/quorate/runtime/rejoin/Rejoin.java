@@ -17,7 +17,6 @@ import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
-import io.quorate.runtime.rejoin.RejoinMessages.Standing;
 import io.quorate.runtime.rejoin.SourceCalls.Offer;
 import io.quorate.runtime.transfer.TransferTimer;
 import java.io.IOException;
@@ -28,7 +27,6 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +53,6 @@ public final class Rejoin implements AutoCloseable {
 
     private final RejoinHost host;
     private final Lanes lanes;
-    private final Executor starter;
     private final Transport transport;
     private final PeerCalls calls;
     private final HistoryQuestion history;
@@ -77,15 +74,13 @@ public final class Rejoin implements AutoCloseable {
      *
      * @param id a new random ID
      * @param lanes closed by {@link #close}; they must not have run a task yet
-     * @param starter runs {@link RejoinHost#rejoinThroughOldPeers}
      */
-    public Rejoin(RejoinHost host, Loss loss, UUID id, Lanes lanes, Executor starter) {
+    public Rejoin(RejoinHost host, Loss loss, UUID id, Lanes lanes) {
         UUID boot = BootTokens.of(id);
         Member self = Membership.initial(host.members()).member(host.self()).orElseThrow();
         this.host = host;
         this.loss = loss;
         this.lanes = lanes;
-        this.starter = starter;
         this.transport = host.connect(boot);
         this.calls =
                 new PeerCalls(
@@ -116,26 +111,12 @@ public final class Rejoin implements AutoCloseable {
     private void attempt() {
         CompletableFuture.allOf()
                 .thenCompose(now -> survey())
-                .thenCompose(this::onSurveyed)
+                .thenCompose(this::follow)
                 .whenComplete(this::onAttempted);
     }
 
     private CompletionStage<Survey.Result> survey() {
         return new Survey(host.members(), transport, calls, lanes, history).start();
-    }
-
-    private CompletionStage<Boolean> onSurveyed(Survey.Result found) {
-        Standing standing = found.standing();
-        boolean awaitsElection = standing.isLearner() && standing.leader().isEmpty();
-        if (found.isFinal() || !found.hasSilentPeer() || awaitsElection) {
-            return follow(found);
-        }
-        Loss known = loss.in(history.answer());
-        return CompletableFuture.supplyAsync(() -> host.rejoinThroughOldPeers(known), starter)
-                .thenComposeAsync(
-                        hasJoined ->
-                                hasJoined ? CompletableFuture.completedStage(true) : follow(found),
-                        lanes::loop);
     }
 
     private CompletionStage<Boolean> follow(Survey.Result found) {

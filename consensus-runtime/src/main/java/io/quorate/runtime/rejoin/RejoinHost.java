@@ -47,15 +47,4 @@ public interface RejoinHost {
 
     /** Opens the storage, and creates it for this engine if there is none. */
     Storage openStorage(String firstEngine);
-
-    /**
-     * Writes the new storage in another way, for peers that are up but answer no call of a rejoin:
-     * servers up to 0.5.0. Runs on the thread that starts the replica, while the storage is closed.
-     * May be called again after it has returned false.
-     *
-     * @return whether the replica has rejoined
-     */
-    default boolean rejoinThroughOldPeers(Loss loss) {
-        return false;
-    }
 }

@@ -66,8 +66,6 @@ public final class StateCopy implements AutoCloseable {
     /** The running download, which only the loop lane touches until that is closed. */
     private final OpenParts download = new OpenParts();
 
-    private boolean hasMetSilentPeer;
-
     /**
      * @param transports creates the member's transport, given the token for its handshake
      */
@@ -109,11 +107,6 @@ public final class StateCopy implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Whether a connected peer has answered nothing, as a server up to 0.5.0 does. */
-    public boolean hasMetSilentPeer() {
-        return hasMetSilentPeer;
-    }
-
     private void add(Member member) {
         if (member.id().equals(self)
                 || asked.stream().anyMatch(known -> known.member().id().equals(member.id()))) {
@@ -139,9 +132,6 @@ public final class StateCopy implements AutoCloseable {
             if (e.error() instanceof ConsensusError.Closed) {
                 throw e;
             }
-            hasMetSilentPeer |=
-                    e.error() instanceof ConsensusError.Timeout
-                            && linkTo(id).filter(PeerLink::connected).isPresent();
             throw NotReceived.from(id, e);
         }
     }

@@ -30,9 +30,8 @@ final class Survey {
     /**
      * @param standing the leader's answer, or else the most hopeful one
      * @param isFinal whether the answer is the leader's
-     * @param hasSilentPeer whether a peer is connected, but has not answered in time
      */
-    record Result(Standing standing, boolean isFinal, boolean hasSilentPeer) {}
+    record Result(Standing standing, boolean isFinal) {}
 
     private final List<Member> members;
     private final Transport transport;
@@ -74,10 +73,7 @@ final class Survey {
         if (ofLeader().isPresent() || open.isEmpty() || isLate) {
             List.copyOf(asked.values()).forEach(call -> call.cancel(false));
             result.complete(
-                    new Result(
-                            ofLeader().orElseGet(this::mostHopeful),
-                            ofLeader().isPresent(),
-                            isLate && open.stream().anyMatch(PeerLink::connected)));
+                    new Result(ofLeader().orElseGet(this::mostHopeful), ofLeader().isPresent()));
             return;
         }
         open.forEach(link -> ask(link.peer()));

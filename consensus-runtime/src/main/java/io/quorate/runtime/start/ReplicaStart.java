@@ -254,8 +254,7 @@ public final class ReplicaStart<T> {
                                 folder,
                                 opening.loss(),
                                 environment.ids().get(),
-                                environment.lanes().get(),
-                                environment.steps()));
+                                environment.lanes().get()));
         after(
                 rejoin.start(),
                 hasJoined -> {

@@ -1,9 +1,7 @@
 /**
- * What nodes of 0.4.0 and 0.5.0 need to be replaced or rebuilt beside newer ones. They send and
- * fetch a state only at the client port. A release that no longer runs beside them can delete this
- * package.
- *
- * <p>{@link StateRequests} answers them. {@link OldPeers} asks them, with a {@code StateReceiver}.
+ * What a node of 0.6.0 needs to be replaced or rebuilt beside newer ones. If a connected peer is
+ * silent, it fetches a state at the client port instead, and {@link StateRequests} answers it. A
+ * release that no longer runs beside 0.6.0 can delete this package.
  */
 @NullMarked
 package io.quorate.server.legacy;

@@ -11,12 +11,10 @@ import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
 import io.quorate.api.support.DirectoryLock;
 import io.quorate.runtime.generation.Engines;
-import io.quorate.runtime.rejoin.Loss;
 import io.quorate.runtime.rejoin.RejoinHost;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.http.RepairProbes;
-import io.quorate.server.legacy.OldPeers;
 import io.quorate.server.trial.EngineTrial;
 import io.quorate.server.trial.TrialState;
 import java.io.IOException;
@@ -115,11 +113,5 @@ final class LostFolder implements RejoinHost {
         return Providers.storages()
                 .named(config.storage())
                 .open(config.storageContext(firstEngine));
-    }
-
-    @Override
-    public boolean rejoinThroughOldPeers(Loss loss) {
-        return loss.history().isPresent()
-                && new OldPeers(config, loss.history(), members()).rejoin(this, loss.hasData());
     }
 }

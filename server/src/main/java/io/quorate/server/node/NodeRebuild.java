@@ -11,7 +11,6 @@ import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.rejoin.StateCopy;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Rebuild;
-import io.quorate.server.legacy.OldPeers;
 import io.quorate.server.repair.NodeRepair;
 import io.quorate.server.trial.EngineTrial;
 import java.io.IOException;
@@ -44,9 +43,11 @@ final class NodeRebuild {
         rebuild.refuseLinkedStore();
         new NodeRepair(config, parts).repairBeforeRebuild();
         EngineTrial.Found log = parts.readLog().orElseThrow(this::noLog);
+        if (log.history().isEmpty()) {
+            throw noHistory();
+        }
         try {
-            return (log.history().isPresent() ? fetch(log) : fetchAtClientPorts(log))
-                    .orElseThrow(this::noState);
+            return fetch(log).orElseThrow(this::noState);
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "node " + config.self() + " could not be rebuilt: " + e.getMessage(), e);
@@ -68,8 +69,6 @@ final class NodeRebuild {
             Optional<SnapshotInfo> state = copy.fetch(log.members(), store, problems::add);
             if (state.isPresent()) {
                 position = OptionalLong.of(begin(store, state.get()));
-            } else if (copy.hasMetSilentPeer()) {
-                position = fetchAtClientPorts(log);
             }
         }
         if (position.isPresent()) {
@@ -77,12 +76,6 @@ final class NodeRebuild {
             DurableFiles.deleteTree(context.directory());
         }
         return position;
-    }
-
-    /** For peers up to 0.5.0, and for a log from before 0.4.0, which names no history. */
-    private OptionalLong fetchAtClientPorts(EngineTrial.Found log) throws IOException {
-        return new OldPeers(config, log.history(), log.members())
-                .fetchState(rebuild, problems::add);
     }
 
     private StorageContext downloadContext(String engine) {
@@ -118,6 +111,13 @@ final class NodeRebuild {
     private IllegalStateException noLog() {
         return new IllegalStateException(
                 "node %s has no log in %s, which a rebuild would keep; replace it instead: quorate cluster replace %s"
+                        .formatted(config.self(), config.dataDirectory(), config.self()));
+    }
+
+    /** Peers give a state only to a member of their own history. */
+    private IllegalStateException noHistory() {
+        return new IllegalStateException(
+                "the log of node %s in %s names no history, as one from before 0.4.0, so no peer gives it a state; replace the node instead: quorate cluster replace %s"
                         .formatted(config.self(), config.dataDirectory(), config.self()));
     }
 

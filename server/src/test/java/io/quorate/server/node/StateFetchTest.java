@@ -3,23 +3,29 @@ package io.quorate.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
-import io.quorate.api.Storage;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.Transport;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
+import io.quorate.kv.protocol.BlockingSink;
+import io.quorate.kv.protocol.KvConnection;
+import io.quorate.kv.protocol.KvMethod;
+import io.quorate.kv.v1.StateReply;
+import io.quorate.kv.v1.StateRequest;
+import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.host.BootTokens;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.rejoin.Loss;
 import io.quorate.runtime.rejoin.Rejoin;
 import io.quorate.runtime.rejoin.RejoinHost;
 import io.quorate.server.config.NodeConfig;
-import io.quorate.server.digest.Rebuild;
 import io.quorate.server.http.RepairProbes;
-import io.quorate.server.legacy.OldPeers;
+import io.quorate.server.peer.PeerConnections;
+import io.quorate.server.trial.TrialState;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -36,15 +42,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Both ends of what nodes up to 0.5.0 do at the client port. */
+/** How a stopped node gets the state of a peer. */
 @Tag("slow")
-class OldPeersTest {
+class StateFetchTest {
 
     private static final Bytes KEY = Bytes.utf8("key");
 
+    /** A node of 0.6.0 asks there if a connected peer is silent. */
     @Test
-    void onlyPeersOfTheOwnHistoryGiveAStateAndOnlyALearnerRejoins(@TempDir Path directory)
-            throws IOException {
+    void theClientPortGivesAStateWithinItsHistoryAndAJoinPointToALearner(@TempDir Path directory)
+            throws Exception {
         try (TestNodes nodes =
                         TestNodes.ledByFirst(
                                 directory,
@@ -57,44 +64,69 @@ class OldPeersTest {
             client.now().put("default", KEY, KEY);
             long written = nodes.node(1).engineStatus().orElseThrow().applied();
             nodes.stop(3);
-            NodeConfig config = nodes.config(3);
-            OldPeers own =
-                    new OldPeers(
-                            config,
-                            Optional.of(client.status(false).join().getHistory()),
-                            config.members());
-            OldPeers foreign =
-                    new OldPeers(
-                            config, Optional.of(UUID.randomUUID().toString()), config.members());
-            Rebuild rebuild = new Rebuild(config.dataDirectory());
-            LostFolder folder = new LostFolder(new NodeParts(config), new RepairProbes(config));
-            List<String> problems = new ArrayList<>();
+            String history = client.status(false).join().getHistory();
 
-            assertThat(foreign.fetchState(rebuild, problems::add)).isEmpty();
-            assertThat(problems).hasSize(2).allMatch(text -> text.contains("another history"));
-            assertThat(own.fetchState(rebuild, problems::add).orElseThrow())
-                    .isGreaterThanOrEqualTo(written);
-            assertThat(own.rejoin(folder, true)).as("a voter rejoins").isFalse();
+            assertThatThrownBy(() -> askLeader(nodes, UUID.randomUUID().toString(), 0))
+                    .hasMessageContaining("another history");
+            assertHasState(askLeader(nodes, history, 0), written);
+            assertThatThrownBy(() -> askLeader(nodes, history, 3))
+                    .hasMessageContaining("not a learner");
 
             admin.demote(NodeId.of(3), OptionalLong.empty(), true);
-            assertThatThrownBy(() -> own.rejoin(failingAtTheDownload(folder), true))
-                    .hasMessage("on purpose");
-            try (Storage interrupted = folder.openStorage("raft")) {
-                assertThat(Loss.hasPartOfState(interrupted))
-                        .as("its start would not wait for peers")
-                        .isFalse();
-            }
-            assertThat(own.rejoin(folder, false)).isTrue();
-
-            assertThat(config.dataDirectory().resolve("set-aside-1/consensus")).isDirectory();
-            nodes.start(3);
-            nodes.awaitApplied(3, client.put("default", KEY, KEY).join());
+            List<StateReply> replies = askLeader(nodes, history, 3);
+            ByteString point =
+                    replies.stream()
+                            .map(StateReply::getJoinPoint)
+                            .reduce(ByteString.EMPTY, ByteString::concat);
+            assertThat(JoinPoint.decode(Bytes.wrap(point.toByteArray())).snapshot().position())
+                    .isEqualTo(replies.getLast().getPosition());
+            assertHasState(replies, written);
         }
     }
 
+    /**
+     * @param learner 0 for a rebuild
+     */
+    private static List<StateReply> askLeader(TestNodes nodes, String history, int learner)
+            throws InterruptedException {
+        KvConnection leader =
+                PeerConnections.open(
+                        nodes.config(3).clients().asClient().withHistory(Optional.of(history)),
+                        nodes.address(1));
+        BlockingSink<StateReply> sink = new BlockingSink<>();
+        try {
+            sink.open(
+                    leader, KvMethod.STATE, StateRequest.newBuilder().setLearner(learner).build());
+            List<StateReply> replies = new ArrayList<>();
+            while (true) {
+                Optional<StateReply> reply =
+                        sink.next(
+                                TestNodes.PATIENCE,
+                                () -> {
+                                    throw new AssertionError("the leader is silent");
+                                });
+                if (reply.isEmpty()) {
+                    return replies;
+                }
+                replies.add(reply.get());
+            }
+        } finally {
+            sink.close();
+            leader.close();
+        }
+    }
+
+    private static void assertHasState(List<StateReply> replies, long positionMin)
+            throws IOException {
+        long position = replies.getLast().getPosition();
+        ByteString state = ByteString.copyFrom(replies.stream().map(StateReply::getPiece).toList());
+
+        assertThat(position).isGreaterThanOrEqualTo(positionMin);
+        new TrialState(0).restore(position, state.newInput());
+    }
+
     @Test
-    void aSilentPeerDuringAnElectionIsNotTakenForAnOldOne(@TempDir Path directory)
-            throws Exception {
+    void aRejoinOutlastsASilentPeerDuringAnElection(@TempDir Path directory) throws Exception {
         try (TestNodes nodes =
                         TestNodes.ledByFirst(
                                 directory,
@@ -125,12 +157,7 @@ class OldPeersTest {
                             });
 
             try (Rejoin rejoin =
-                    new Rejoin(
-                            watched,
-                            loss,
-                            UUID.randomUUID(),
-                            Lanes.withThreads("rejoin-3"),
-                            Runnable::run)) {
+                    new Rejoin(watched, loss, UUID.randomUUID(), new ThreadLanes("rejoin-3"))) {
                 CompletionStage<Boolean> hasJoined;
                 try (Transport silent =
                         new NodeParts(nodes.config(2))
@@ -138,36 +165,13 @@ class OldPeersTest {
                     silent.start();
                     hasJoined = rejoin.start();
                     // Each survey asks for the members, and so does the constructor.
-                    TestNodes.await(() ->
-                            Collections.frequency(calls, "members") > 2
-                                    || calls.contains("rejoinThroughOldPeers"));
+                    TestNodes.await(() -> Collections.frequency(calls, "members") > 2);
                 }
                 nodes.start(2);
 
                 assertThat(hasJoined.toCompletableFuture().join()).isTrue();
             }
-            assertThat(calls).doesNotContain("rejoinThroughOldPeers");
         }
-    }
-
-    private static RejoinHost failingAtTheDownload(RejoinHost folder) {
-        return proxy(
-                RejoinHost.class,
-                (host, method, arguments) -> {
-                    Object result = method.invoke(folder, arguments);
-                    return result instanceof Storage storage ? withoutSnapshots(storage) : result;
-                });
-    }
-
-    private static Storage withoutSnapshots(Storage storage) {
-        return proxy(
-                Storage.class,
-                (self, method, arguments) -> {
-                    if (method.getName().equals("snapshots")) {
-                        throw new IllegalStateException("on purpose");
-                    }
-                    return method.invoke(storage, arguments);
-                });
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler calls) {
@@ -176,7 +180,8 @@ class OldPeersTest {
     }
 
     @Test
-    void aLogWithoutAHistoryIsRebuilt(@TempDir Path directory) throws IOException {
+    void aRebuildOfALogWithoutAHistoryAdvisesAReplacement(@TempDir Path directory)
+            throws IOException {
         try (TestNodes nodes =
                         TestNodes.ledByFirst(
                                 directory,
@@ -192,7 +197,9 @@ class OldPeersTest {
             wal.destroy(config.storageContext("raft"));
             wal.open(config.storageContext("raft")).close();
 
-            assertThat(Node.rebuild(config)).isPositive();
+            assertThatThrownBy(() -> Node.rebuild(config))
+                    .hasMessageContaining("names no history")
+                    .hasMessageEndingWith("quorate cluster replace 3");
         }
     }
 }
