@@ -4,7 +4,6 @@ import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceNode;
 import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.server.route.PortState;
-import java.util.Optional;
 
 /** The own ports of a namespace, as the nodes report them. */
 final class ReportedPorts {
@@ -15,11 +14,7 @@ final class ReportedPorts {
     private ReportedPorts() {}
 
     static PortState state(NamespaceNode node, Namespace namespace, String protocol) {
-        return PortState.of(
-                node.hasOwnPorts() ? Optional.of(node.getOwnPorts()) : Optional.empty(),
-                namespace,
-                protocol,
-                node.getPortOffset());
+        return PortState.of(node.getOwnPorts(), namespace, protocol, node.getPortOffset());
     }
 
     /** Gives the running nodes a few seconds to try the ports, and returns the last overview. */

@@ -50,10 +50,7 @@ import org.jspecify.annotations.Nullable;
 public final class BatchWrites {
     private static final int PART_BYTES_MAX = 2 * BatchMerger.FULL_BYTES;
 
-    /**
-     * The outcome of a write that has run, if neither node has its reply any more. Nodes of 0.4.0
-     * compare all its fields, so it must get no reason and no other text.
-     */
+    /** The outcome of a write that has run, if neither node has its reply any more. */
     private static final ErrorDetail REPLY_LOST =
             ErrorDetail.newBuilder()
                     .setCode(KvErrorCode.OUTCOME_UNKNOWN)

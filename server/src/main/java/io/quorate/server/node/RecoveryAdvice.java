@@ -34,12 +34,6 @@ public final class RecoveryAdvice {
 
     /**
      * @param serve the command that starts this node
-     */
-    public RecoveryAdvice(NodeConfig config, String serve) {
-        this(config, serve, Optional.empty());
-    }
-
-    /**
      * @param folder the cluster's folder, which the suggested commands pass as {@code --dir}; if
      *     empty, they list the cluster's endpoints instead
      */

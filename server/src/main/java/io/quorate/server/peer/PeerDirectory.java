@@ -282,17 +282,17 @@ public final class PeerDirectory {
     }
 
     /**
-     * The own ports of namespaces at a node; empty if its release does not report them. A peer that
-     * is not connected has none, since others may have taken them.
+     * The own ports of namespaces at a node. A peer that is not connected has none, since others
+     * may have taken them.
      */
-    public Optional<OwnPortList> ownPorts(NodeId node) {
+    public OwnPortList ownPorts(NodeId node) {
         if (node.equals(self)) {
-            return Optional.of(ownPorts);
+            return ownPorts;
         }
-        Optional<NodeInfo> report = latest(node).filter(info -> isConnected(node));
-        return report.isEmpty()
-                ? Optional.of(OwnPortList.getDefaultInstance())
-                : report.filter(NodeInfo::hasOwnPorts).map(NodeInfo::getOwnPorts);
+        return latest(node)
+                .filter(info -> isConnected(node))
+                .map(NodeInfo::getOwnPorts)
+                .orElse(OwnPortList.getDefaultInstance());
     }
 
     /** Records the own ports of namespaces at this node, and tells the peers of a change. */

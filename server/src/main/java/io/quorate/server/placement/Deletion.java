@@ -28,9 +28,9 @@ record Deletion(Namespace entry, List<NamespaceNode> nodes) {
             Tombstones.delete(catalog, entry.getId());
         } else if (force && entry.getEnding()) {
             deleteUnconfirmed(catalog);
-        } else if (canDecide() && present().allMatch(node -> node.getRoom().hasLog())) {
+        } else if (canDecide()) {
             catalog.getNamespacesBuilder(index).setEnding(true);
-        } else if (force || canDecide() || !mayServeElsewhere()) {
+        } else if (force || !mayServeElsewhere()) {
             deleteUnconfirmed(catalog);
         } else {
             throw KvFailure.answer(

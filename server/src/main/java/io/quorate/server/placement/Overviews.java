@@ -80,8 +80,8 @@ public final class Overviews {
                         .putAllAddresses(info.getFrontEnds().getAddressesMap())
                         .putAddresses(ClientProtocols.MAIN, peers.clientAddress(member))
                         .setPortOffset(NamespaceAddresses.offset(id, status.membership().members()))
-                        .putAllReplicas(reports.of(id));
-        peers.ownPorts(id).ifPresent(node::setOwnPorts);
+                        .putAllReplicas(reports.of(id))
+                        .setOwnPorts(peers.ownPorts(id));
         if (info.hasRoom()) {
             node.setRoom(info.getRoom());
         }

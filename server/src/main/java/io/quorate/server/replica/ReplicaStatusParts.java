@@ -108,8 +108,7 @@ final class ReplicaStatusParts implements NodeInfoPart {
                         group.resumption(),
                         group.diskFullGuard(),
                         group.programCommands(),
-                        peers,
-                        home.node().history());
+                        peers);
         ServingCheck serving =
                 new ServingCheck(
                         engine,

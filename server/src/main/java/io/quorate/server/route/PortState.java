@@ -2,7 +2,6 @@ package io.quorate.server.route;
 
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.OwnPortList;
-import java.util.Optional;
 
 /** What a node has reported of a namespace's own port. */
 public enum PortState {
@@ -16,16 +15,12 @@ public enum PortState {
     /**
      * Looks a port up in a node's report.
      *
-     * @param report empty for a node of 0.4.0, whose ports are taken to be open
      * @param offset see {@link NamespaceAddresses#offset}
      */
     public static PortState of(
-            Optional<OwnPortList> report, Namespace namespace, String protocol, int offset) {
-        if (report.isEmpty()) {
-            return OPEN;
-        }
+            OwnPortList report, Namespace namespace, String protocol, int offset) {
         int number = namespace.getPortsOrThrow(protocol) + offset;
-        return report.get().getPortsList().stream()
+        return report.getPortsList().stream()
                 .filter(port -> port.getNamespaceId() == namespace.getId())
                 .filter(port -> port.getProtocol().equals(protocol) && port.getPort() == number)
                 .map(port -> port.getOpen() ? OPEN : FAILED)

@@ -1,6 +1,5 @@
 package io.quorate.server.writable;
 
-import com.google.protobuf.ByteString;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -11,7 +10,6 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.v1.WriteReply;
-import io.quorate.runtime.history.HistoryGate;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.DivergenceMonitor;
 import io.quorate.server.disk.DiskFullGuard;
@@ -39,7 +37,6 @@ public final class DryRuns {
     private final StateResumption resumption;
     private final DiskFullGuard disks;
     private final ProgramCommands programs;
-    private final Optional<HistoryGate> history;
     private final MethodTable service;
 
     public DryRuns(
@@ -50,8 +47,7 @@ public final class DryRuns {
             StateResumption resumption,
             DiskFullGuard disks,
             ProgramCommands programs,
-            PeerDirectory peers,
-            Optional<HistoryGate> history) {
+            PeerDirectory peers) {
         this.config = config;
         this.engine = engine;
         this.divergence = divergence;
@@ -59,7 +55,6 @@ public final class DryRuns {
         this.resumption = resumption;
         this.disks = disks;
         this.programs = programs;
-        this.history = history;
         this.service = new MethodTable(new Failures(peers::clientAddress));
         service.onCall(KvMethod.WRITE, request -> run(request.getDryRun().getProgram()));
     }
@@ -67,14 +62,6 @@ public final class DryRuns {
     /** Serves the writes that are dry runs. */
     public KvService service() {
         return service;
-    }
-
-    private String historyId() {
-        return history.flatMap(gate -> gate.status().id()).orElse("");
-    }
-
-    private String nameOf(int node) {
-        return "node " + node + " of the cluster '" + config.cluster().name() + "'";
     }
 
     private CompletionStage<WriteReply> run(String program) {
@@ -99,13 +86,7 @@ public final class DryRuns {
         if (noSpace.isPresent()) {
             throw noSpace.get();
         }
-        // A follower of 0.4.0 that asks at the client port checks who has answered.
-        WriteReply reply =
-                WriteReply.newBuilder()
-                        .setReply(
-                                ByteString.copyFromUtf8(
-                                        nameOf(config.self().value()) + "\n" + historyId()))
-                        .build();
+        WriteReply reply = WriteReply.getDefaultInstance();
         return program.isEmpty()
                 ? CompletableFuture.completedFuture(reply)
                 : programs.of(new ProgramCall(program, List.of())).thenApply(command -> reply);

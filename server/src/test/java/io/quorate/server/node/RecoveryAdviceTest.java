@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,7 +48,7 @@ class RecoveryAdviceTest {
     @Test
     void stateComesFromAnotherReplicaAndPromisesComeFromNowhere() throws IOException {
         NodeConfig config = config(3);
-        RecoveryAdvice advice = new RecoveryAdvice(config, SERVE);
+        RecoveryAdvice advice = new RecoveryAdvice(config, SERVE, Optional.empty());
         assertThat(advice.of(damageIn(config, "kv")).orElseThrow())
                 .endsWith("as the user who owns its data: " + SERVE + " --rebuild");
         assertThat(RecoveryAdvice.withoutConfig(config.dataDirectory(), damageIn(config, "kv")))
@@ -73,13 +74,13 @@ class RecoveryAdviceTest {
     @Test
     void adviceAboutOwnersDoesNotDependOnTheTextOfAnError() throws IOException {
         ConsensusError failure = new ConsensusError.StorageFailed("AccessDeniedException");
-        assertThat(new RecoveryAdvice(config(3), SERVE).of(failure)).isEmpty();
+        assertThat(new RecoveryAdvice(config(3), SERVE, Optional.empty()).of(failure)).isEmpty();
     }
 
     @Test
     void nodeThatIsAloneNeedsABackup() throws IOException {
         NodeConfig config = config(1);
-        assertThat(new RecoveryAdvice(config, SERVE).of(damageIn(config, "kv")).orElseThrow())
+        assertThat(new RecoveryAdvice(config, SERVE, Optional.empty()).of(damageIn(config, "kv")).orElseThrow())
                 .contains("quorate cluster restore FILE");
     }
 
@@ -89,7 +90,7 @@ class RecoveryAdviceTest {
         Path log =
                 Files.createDirectories(
                         config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER));
-        RecoveryAdvice advice = new RecoveryAdvice(config, SERVE);
+        RecoveryAdvice advice = new RecoveryAdvice(config, SERVE, Optional.empty());
         ConsensusError failure = new ConsensusError.StorageFailed("any text");
 
         DirectoryLock own = DirectoryLock.acquire(log);

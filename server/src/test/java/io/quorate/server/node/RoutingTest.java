@@ -83,7 +83,6 @@ class RoutingTest {
         }
     }
 
-    /** A follower of 0.4.0 forwards like this until it has its leader's first report. */
     @Test
     void clientPortOfTheLeaderServesTheWritesAndDryRunsOfANode() throws IOException {
         KvToken token = KvToken.of(TokenText.make("n"));
@@ -110,15 +109,8 @@ class RoutingTest {
 
                 assertThat(leader.call(KvMethod.WRITE, put.build(), timeout).join().getVersion())
                         .isPositive();
-                assertThat(
-                                leader.call(KvMethod.WRITE, dryRun, timeout)
-                                        .join()
-                                        .getReply()
-                                        .toStringUtf8())
-                        .startsWith(
-                                "node 1 of the cluster '"
-                                        + nodes.node(1).config().cluster().name()
-                                        + "'\n");
+                assertThat(leader.call(KvMethod.WRITE, dryRun, timeout).join().getVersion())
+                        .isZero();
             } finally {
                 leader.close();
             }

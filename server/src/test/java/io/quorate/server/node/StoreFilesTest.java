@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -228,7 +229,7 @@ class StoreFilesTest {
                         e -> {
                             assertThat(new NodeStop(e.error()).restartHelps()).isFalse();
                             assertThat(
-                                            new RecoveryAdvice(nodes.config(1), "serve")
+                                            new RecoveryAdvice(nodes.config(1), "serve", Optional.empty())
                                                     .message(e.error()))
                                     .contains(text);
                         });

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.admin.v1.DeleteNamespaceRequest;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
-import io.quorate.admin.v1.NamespaceLog;
 import io.quorate.admin.v1.NamespaceNode;
 import io.quorate.admin.v1.ReplicaState;
 import io.quorate.api.NodeId;
@@ -21,7 +20,7 @@ class DeletionTest {
     private final NamespaceCatalog.Builder catalog = NamespaceCatalog.newBuilder();
 
     /**
-     * @param replicas a letter for each: running, broken, down, or running an older release
+     * @param replicas a letter for each: running, broken or down
      */
     private List<NamespaceNode> shopOn(String replicas) {
         Namespace.Builder shop =
@@ -43,9 +42,6 @@ class DeletionTest {
                             .setNode(id)
                             .setUp(kind != 'd')
                             .putReplicas(1, state.build());
-            if (kind != 'o') {
-                node.getRoomBuilder().setLog(NamespaceLog.getDefaultInstance());
-            }
             shop.addNodes(id);
             nodes.add(node.build());
         }
@@ -87,7 +83,7 @@ class DeletionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"b", "bbr", "bbd", "rro"})
+    @ValueSource(strings = {"b", "bbr", "bbd"})
     void noFlagIsNeededWhereNoAbsentNodeCanDecide(String replicas) {
         delete(shopOn(replicas), false);
 

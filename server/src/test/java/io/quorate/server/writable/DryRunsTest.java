@@ -47,8 +47,7 @@ class DryRunsTest {
                         resumption,
                         null,
                         null,
-                        first.directory(),
-                        Optional.empty());
+                        first.directory());
         assertThatThrownBy(() -> run(dryRuns)).hasMessageContaining("has not chosen its versions");
 
         peers.start(2, NOW + 3_600_000);
