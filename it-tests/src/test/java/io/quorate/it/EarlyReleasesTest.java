@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import redis.clients.jedis.Jedis;
  * killed. Applications have had a {@link Replica} since 0.2.0, and a {@link ReplicaNode} since
  * 0.3.0.
  */
+@Tag("slow")
 class EarlyReleasesTest {
 
     private static final List<String> PARTS = List.of("in-snapshot", "in-log");
