@@ -16,8 +16,10 @@ module io.quorate.admin.protocol {
     exports io.quorate.admin.wire to
             io.quorate.admin,
             io.quorate.client,
+            io.quorate.kv.etcd,
             io.quorate.kv.grpc,
-            io.quorate.kv.protocol;
+            io.quorate.kv.protocol,
+            io.quorate.kv.resp;
 
     // For Quorate's jars that are no modules, such as the server. Only at run time.
     opens io.quorate.admin.wire;

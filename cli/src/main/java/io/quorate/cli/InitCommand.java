@@ -2,12 +2,12 @@ package io.quorate.cli;
 
 import io.quorate.admin.json.Json;
 import io.quorate.admin.status.ShellWord;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.HostPort;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.JsonCommand;
 import io.quorate.cli.local.ClusterFolder;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.server.config.Config;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ final class InitCommand extends JsonCommand {
         out().printf(
                         "wrote %s for %s of cluster %s%n",
                         folder.config(), nodes, config.values().get("cluster.name"));
-        Path token = folder.token(KvRole.ADMIN);
+        Path token = folder.token(Role.ADMIN);
         if (Files.exists(token)) {
             out().printf(
                             "tokens, readable only by you: %s; pass one to commands with --token-file, or name --dir %s%n",

@@ -148,7 +148,7 @@ public final class RemoteClientBuilder {
         Libraries.check(tls.isPresent());
         Credentials credentials =
                 new Credentials(
-                        tls.map(files -> files.load(content -> content)), token, allowsPlainTokens);
+                        tls.map(TlsFiles::load), token, allowsPlainTokens);
         for (String endpoint : endpoints) {
             credentials
                     .problemAt(endpoint)

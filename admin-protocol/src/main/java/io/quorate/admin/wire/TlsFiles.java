@@ -6,7 +6,6 @@ import io.quorate.api.support.TlsVersions;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -28,11 +27,11 @@ public record TlsFiles(Optional<Path> certificate, Optional<Path> key, Optional<
      * @param wrap makes the value from the content of the files
      * @throws IllegalArgumentException if a file cannot be used; the message names it
      */
-    public <T> Reloadable<T> load(Function<TlsContent, T> wrap) {
+    public Reloadable<TlsContent> load() {
         return new Reloadable<>(
                 Stream.of(certificate, key, trust).flatMap(Optional::stream).toList(),
-                () -> wrap.apply(new TlsContent(this)),
-                previous -> wrap.apply(readIfValid()));
+                () -> new TlsContent(this),
+                previous -> readIfValid());
     }
 
     private TlsContent readIfValid() {

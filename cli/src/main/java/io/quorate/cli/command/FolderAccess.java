@@ -1,9 +1,9 @@
 package io.quorate.cli.command;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.api.NodeId;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.FolderMembers;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.server.config.Config;
@@ -190,7 +190,7 @@ final class FolderAccess {
 
     /** The admin token, if the folder has one. */
     Optional<KvToken> token() {
-        Path file = folder.token(KvRole.ADMIN);
+        Path file = folder.token(Role.ADMIN);
         return Files.exists(file) ? Optional.of(KvToken.read(file)) : Optional.empty();
     }
 }

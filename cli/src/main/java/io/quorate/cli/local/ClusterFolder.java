@@ -1,8 +1,8 @@
 package io.quorate.cli.local;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.api.NodeId;
 import io.quorate.api.support.DurableFiles;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.server.config.PlainPath;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,7 +81,7 @@ public final class ClusterFolder {
     }
 
     /** The token file for a role. It exists only in clusters created with {@code --secure}. */
-    public Path token(KvRole role) {
+    public Path token(Role role) {
         return tokens().resolve(role.word() + ".token");
     }
 

@@ -5,7 +5,6 @@ import io.quorate.admin.access.UsersText;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.cli.tls.SecretFiles;
-import io.quorate.kv.protocol.KvRole;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -22,10 +21,10 @@ final class NewUsers {
     static void writeTo(ClusterFolder folder, String cluster) throws IOException {
         Folders.recreate(folder.tokens());
         StringBuilder text = new StringBuilder(header(folder, cluster));
-        for (KvRole role : List.of(KvRole.ADMIN, KvRole.WRITE, KvRole.READ)) {
+        for (Role role : List.of(Role.ADMIN, Role.WRITE, Role.READ)) {
             String token = TokenText.make(role.word());
             SecretFiles.write(folder.token(role), token + "\n");
-            text.append(UsersText.line(token, Role.valueOf(role.name()), Optional.empty()))
+            text.append(UsersText.line(token, role, Optional.empty()))
                     .append('\n');
         }
         DurableFiles.write(folder.users(), text.toString());

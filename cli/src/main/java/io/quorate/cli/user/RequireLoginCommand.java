@@ -3,9 +3,9 @@ package io.quorate.cli.user;
 import io.quorate.admin.json.Json;
 import io.quorate.admin.v1.Secrets;
 import io.quorate.admin.v1.StoredUser;
+import io.quorate.admin.wire.Role;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.UsageException;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.protocol.access.UserEditor;
@@ -61,7 +61,7 @@ final class RequireLoginCommand extends UsersCommand {
         Secrets secrets = user.getSecrets();
         return !user.getDisabled()
                 && !user.getConfined()
-                && Rights.of(user, List.of()).has(KvRole.ADMIN)
+                && Rights.of(user, List.of()).has(Role.ADMIN)
                 && (secrets.getPasswordsCount() + secrets.getTokensCount() > 0
                         || user.getByCertificate());
     }

@@ -4,7 +4,6 @@ import io.quorate.admin.v1.Grant;
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.wire.Role;
 import io.quorate.cli.command.UsageException;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.protocol.access.UserEditor;
 import java.util.ArrayList;
@@ -74,7 +73,7 @@ final class UserRevokeCommand extends UserCommand {
                 (mayDestroy && rights.mayDestroy())
                         || grants.named().stream()
                                 .anyMatch(grant ->
-                                        rights.has(grant.getRead() ? KvRole.READ : KvRole.WRITE));
+                                        rights.has(grant.getRead() ? Role.READ : Role.WRITE));
         require(
                 !keeps,
                 "would keep that right through the role "

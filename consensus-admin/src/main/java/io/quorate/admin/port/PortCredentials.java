@@ -52,7 +52,7 @@ final class PortCredentials implements AutoCloseable {
         this.name = settings.name();
         try {
             this.users = settings.users().map(UsersFile::open);
-            this.tls = settings.tls().map(files -> files.load(content -> content));
+            this.tls = settings.tls().map(TlsFiles::load);
         } catch (IllegalArgumentException e) {
             throw new ConsensusException(
                     new ConsensusError.Invalid(name + " cannot open: " + e.getMessage()), e);

@@ -9,6 +9,7 @@ import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.ClientCalls;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
@@ -29,7 +30,6 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvProtocol;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.WriteObstacle;
@@ -269,7 +269,7 @@ class EtcdFrontEndTest {
         }
 
         @Override
-        public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
+        public Optional<KvFailure> refusal(KvCaller caller, Role needed, String what) {
             return Optional.empty();
         }
 

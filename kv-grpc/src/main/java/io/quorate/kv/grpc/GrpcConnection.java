@@ -18,6 +18,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.netty.channel.EventLoop;
+import io.quorate.admin.wire.TlsContent;
 import io.quorate.api.support.HostLookups;
 import io.quorate.client.channel.Channels;
 import io.quorate.client.channel.SentTracer;
@@ -30,7 +31,6 @@ import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.KvTls;
-import io.quorate.kv.protocol.LoadedTls;
 import io.quorate.kv.v1.WatchReply;
 import io.quorate.kv.v1.WatchRequest;
 import java.util.concurrent.CompletableFuture;
@@ -126,8 +126,8 @@ final class GrpcConnection implements KvConnection {
 
     /** The event loop must not read files, so the resolver's thread reloads those of TLS. */
     private static NettyChannelBuilder withTls(String endpoint, KvTls tls, HostLookups lookups) {
-        Supplier<LoadedTls> reloading = tls.contents();
-        AtomicReference<LoadedTls> newest = new AtomicReference<>(reloading.get());
+        Supplier<TlsContent> reloading = tls.contents();
+        AtomicReference<TlsContent> newest = new AtomicReference<>(reloading.get());
         ChannelCredentials credentials =
                 NettySslContextChannelCredentials.create(
                         ReloadingSslContext.forClient(

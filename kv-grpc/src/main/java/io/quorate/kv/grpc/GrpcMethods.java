@@ -3,8 +3,8 @@ package io.quorate.kv.grpc;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.protocol.KvRole;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -29,8 +29,8 @@ final class GrpcMethods {
     private static final Set<String> PRIVILEGED =
             DESCRIPTORS.entrySet().stream()
                     .filter(method ->
-                            method.getKey().needs() == KvRole.ADMIN
-                                    || method.getKey().needs() == KvRole.NODE)
+                            method.getKey().needs() == Role.ADMIN
+                                    || method.getKey().needs() == Role.NODE)
                     .map(method -> method.getValue().getFullMethodName())
                     .collect(Collectors.toUnmodifiableSet());
 

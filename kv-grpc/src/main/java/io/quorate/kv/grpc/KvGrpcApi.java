@@ -11,13 +11,13 @@ import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.ClosableSet;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.Overload;
 import io.quorate.kv.v1.PacedWatchRequest;
@@ -64,7 +64,7 @@ final class KvGrpcApi implements GrpcApi {
     private <Q extends Message, A extends Message> void add(
             ServerServiceDefinition.Builder definition, KvMethod<Q, A> method) {
         ServerCallHandler<Q, A> handler = method.isStream() ? streaming(method) : unary(method);
-        boolean isAboutData = method.needs() == KvRole.READ || method.needs() == KvRole.WRITE;
+        boolean isAboutData = method.needs() == Role.READ || method.needs() == Role.WRITE;
         definition.addMethod(GrpcMethods.of(method), isAboutData ? withinShare(handler) : handler);
     }
 

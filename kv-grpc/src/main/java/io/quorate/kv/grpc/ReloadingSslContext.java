@@ -7,9 +7,9 @@ import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.quorate.admin.wire.TlsContent;
 import io.quorate.kv.protocol.FrontEndContext.ClientCertificates;
 import io.quorate.kv.protocol.KvTls;
-import io.quorate.kv.protocol.LoadedTls;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -18,15 +18,15 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSessionContext;
 
-/** A TLS context for gRPC that creates each {@code SSLEngine} from the newest {@link LoadedTls}. */
+/** A TLS context for gRPC that creates each {@code SSLEngine} from the newest {@link TlsContent}. */
 final class ReloadingSslContext extends SslContext {
 
-    private final Supplier<LoadedTls> source;
-    private final Function<LoadedTls, SslContextBuilder> builder;
-    private LoadedTls loaded;
+    private final Supplier<TlsContent> source;
+    private final Function<TlsContent, SslContextBuilder> builder;
+    private TlsContent loaded;
     private volatile SslContext context;
 
-    private ReloadingSslContext(KvTls tls, Function<LoadedTls, SslContextBuilder> builder) {
+    private ReloadingSslContext(KvTls tls, Function<TlsContent, SslContextBuilder> builder) {
         this.source = tls.contents();
         this.builder = builder;
         this.loaded = source.get();
@@ -59,7 +59,7 @@ final class ReloadingSslContext extends SslContext {
                         .andThen(server -> server.applicationProtocolConfig(protocols)));
     }
 
-    private static Function<LoadedTls, SslContextBuilder> server(
+    private static Function<TlsContent, SslContextBuilder> server(
             KvTls tls, ClientCertificates certificates) {
         ClientAuth asked =
                 certificates == ClientCertificates.REQUIRED
@@ -86,7 +86,7 @@ final class ReloadingSslContext extends SslContext {
     }
 
     private static SslContext build(
-            Function<LoadedTls, SslContextBuilder> builder, LoadedTls files) {
+            Function<TlsContent, SslContextBuilder> builder, TlsContent files) {
         try {
             return builder.apply(files).build();
         } catch (SSLException e) {
@@ -95,7 +95,7 @@ final class ReloadingSslContext extends SslContext {
     }
 
     private synchronized SslContext newest() {
-        LoadedTls files = source.get();
+        TlsContent files = source.get();
         if (!files.equals(loaded)) {
             context = build(builder, files);
             loaded = files;

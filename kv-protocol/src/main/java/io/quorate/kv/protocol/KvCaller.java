@@ -1,5 +1,6 @@
 package io.quorate.kv.protocol;
 
+import io.quorate.admin.wire.CertificateOwner;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -22,9 +23,11 @@ import org.jspecify.annotations.Nullable;
  *     exist
  * @param cluster the cluster that the call is meant for, as the client has named it; empty for any
  */
+// Only front ends, which run on the class path of a server, name the internal type.
+@SuppressWarnings("exports")
 public record KvCaller(
         Optional<InetAddress> address,
-        Optional<CertificateNames> certificate,
+        Optional<CertificateOwner> certificate,
         Optional<KvToken> token,
         boolean forwarded,
         Optional<Duration> patience,
@@ -35,7 +38,7 @@ public record KvCaller(
     /** Creates a caller that names no namespace. */
     public KvCaller(
             Optional<InetAddress> address,
-            Optional<CertificateNames> certificate,
+            Optional<CertificateOwner> certificate,
             Optional<KvToken> token,
             boolean forwarded,
             Optional<Duration> patience,
@@ -46,7 +49,7 @@ public record KvCaller(
     /** Creates a caller that is not a node. */
     public KvCaller(
             Optional<InetAddress> address,
-            Optional<CertificateNames> certificate,
+            Optional<CertificateOwner> certificate,
             Optional<KvToken> token,
             boolean forwarded,
             Optional<Duration> patience) {
@@ -56,7 +59,7 @@ public record KvCaller(
     /** Creates a caller whose call has no timeout. */
     public KvCaller(
             Optional<InetAddress> address,
-            Optional<CertificateNames> certificate,
+            Optional<CertificateOwner> certificate,
             Optional<KvToken> token,
             boolean forwarded) {
         this(address, certificate, token, forwarded, Optional.empty());
@@ -72,7 +75,7 @@ public record KvCaller(
                 remote instanceof InetSocketAddress socket
                         ? Optional.ofNullable(socket.getAddress())
                         : Optional.empty(),
-                CertificateNames.ofPeer(tls),
+                CertificateOwner.ofPeer(tls),
                 Optional.empty(),
                 false);
     }

@@ -34,6 +34,7 @@ import io.quorate.admin.v1.UpdateNamespaceRequest;
 import io.quorate.admin.v1.UploadBackupReply;
 import io.quorate.admin.v1.UploadBackupRequest;
 import io.quorate.admin.v1.UserTable;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.ClusterHealthRequest;
 import io.quorate.kv.v1.DigestsReply;
@@ -84,31 +85,31 @@ public final class KvMethod<Q extends Message, A extends Message> {
     public static final KvMethod<WriteRequest, WriteReply> WRITE =
             call(
                     "Write",
-                    KvRole.WRITE,
+                    Role.WRITE,
                     WriteRequest.getDefaultInstance(),
                     WriteReply.getDefaultInstance());
     public static final KvMethod<ReadVersionRequest, ReadVersionReply> READ_VERSION =
             call(
                     "ReadVersion",
-                    KvRole.READ,
+                    Role.READ,
                     ReadVersionRequest.getDefaultInstance(),
                     ReadVersionReply.getDefaultInstance());
     public static final KvMethod<GetRequest, GetReply> GET =
             call(
                     "Get",
-                    KvRole.READ,
+                    Role.READ,
                     GetRequest.getDefaultInstance(),
                     GetReply.getDefaultInstance());
     public static final KvMethod<RangeRequest, RangeReply> RANGE =
             call(
                     "Range",
-                    KvRole.READ,
+                    Role.READ,
                     RangeRequest.getDefaultInstance(),
                     RangeReply.getDefaultInstance());
     public static final KvMethod<RangeRequest, RangeReply> RANGE_STREAM =
             new KvMethod<>(
                     "RangeStream",
-                    KvRole.READ,
+                    Role.READ,
                     RangeRequest.getDefaultInstance(),
                     RangeReply.getDefaultInstance(),
                     RangePaging::after);
@@ -116,13 +117,13 @@ public final class KvMethod<Q extends Message, A extends Message> {
             LIST_COLUMN_FAMILIES =
                     call(
                             "ListColumnFamilies",
-                            KvRole.READ,
+                            Role.READ,
                             ListColumnFamiliesRequest.getDefaultInstance(),
                             ListColumnFamiliesReply.getDefaultInstance());
     public static final KvMethod<WatchRequest, WatchReply> WATCH =
             new KvMethod<>(
                     "Watch",
-                    KvRole.READ,
+                    Role.READ,
                     WatchRequest.getDefaultInstance(),
                     WatchReply.getDefaultInstance(),
                     (request, reply) ->
@@ -133,37 +134,37 @@ public final class KvMethod<Q extends Message, A extends Message> {
     public static final KvMethod<StatusRequest, StatusReply> STATUS =
             call(
                     "Status",
-                    KvRole.MONITOR,
+                    Role.MONITOR,
                     StatusRequest.getDefaultInstance(),
                     StatusReply.getDefaultInstance());
     public static final KvMethod<StatisticsRequest, StatisticsReply> STATISTICS =
             call(
                     "Statistics",
-                    KvRole.MONITOR,
+                    Role.MONITOR,
                     StatisticsRequest.getDefaultInstance(),
                     StatisticsReply.getDefaultInstance());
     public static final KvMethod<ClusterHealthRequest, ClusterHealthReply> CLUSTER_HEALTH =
             call(
                     "ClusterHealth",
-                    KvRole.MONITOR,
+                    Role.MONITOR,
                     ClusterHealthRequest.getDefaultInstance(),
                     ClusterHealthReply.getDefaultInstance());
     public static final KvMethod<PingRequest, PingReply> PING =
             call(
                     "Ping",
-                    KvRole.MONITOR,
+                    Role.MONITOR,
                     PingRequest.getDefaultInstance(),
                     PingReply.getDefaultInstance());
     public static final KvMethod<SetFaultRequest, SetFaultReply> SET_FAULT =
             call(
                     "SetFault",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     SetFaultRequest.getDefaultInstance(),
                     SetFaultReply.getDefaultInstance());
     public static final KvMethod<DigestsRequest, DigestsReply> DIGESTS =
             call(
                     "Digests",
-                    KvRole.NODE,
+                    Role.NODE,
                     DigestsRequest.getDefaultInstance(),
                     DigestsReply.getDefaultInstance());
 
@@ -174,7 +175,7 @@ public final class KvMethod<Q extends Message, A extends Message> {
     public static final KvMethod<StateRequest, StateReply> STATE =
             new KvMethod<>(
                     "State",
-                    KvRole.NODE,
+                    Role.NODE,
                     StateRequest.getDefaultInstance(),
                     StateReply.getDefaultInstance(),
                     (request, reply) -> Optional.empty());
@@ -182,14 +183,14 @@ public final class KvMethod<Q extends Message, A extends Message> {
     public static final KvMethod<QueryRequest, QueryReply> QUERY =
             call(
                     "Query",
-                    KvRole.READ,
+                    Role.READ,
                     QueryRequest.getDefaultInstance(),
                     QueryReply.getDefaultInstance());
 
     public static final KvMethod<TopRequest, TopReply> TOP =
             call(
                     "Top",
-                    KvRole.MONITOR,
+                    Role.MONITOR,
                     TopRequest.getDefaultInstance(),
                     TopReply.getDefaultInstance());
 
@@ -197,38 +198,38 @@ public final class KvMethod<Q extends Message, A extends Message> {
     public static final KvMethod<MembersRequest, MembersReply> MEMBERS =
             call(
                     "Members",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     MembersRequest.getDefaultInstance(),
                     MembersReply.getDefaultInstance());
     public static final KvMethod<ChangeMembersRequest, ChangeMembersReply> CHANGE_MEMBERS =
             call(
                     "ChangeMembers",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     ChangeMembersRequest.getDefaultInstance(),
                     ChangeMembersReply.getDefaultInstance());
     public static final KvMethod<TransferLeadershipRequest, TransferLeadershipReply>
             TRANSFER_LEADERSHIP =
                     call(
                             "TransferLeadership",
-                            KvRole.ADMIN,
+                            Role.ADMIN,
                             TransferLeadershipRequest.getDefaultInstance(),
                             TransferLeadershipReply.getDefaultInstance());
     public static final KvMethod<ChangeEngineRequest, Engine> CHANGE_ENGINE =
             call(
                     "ChangeEngine",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     ChangeEngineRequest.getDefaultInstance(),
                     Engine.getDefaultInstance());
     public static final KvMethod<TakeSnapshotRequest, TakeSnapshotReply> TAKE_SNAPSHOT =
             call(
                     "TakeSnapshot",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     TakeSnapshotRequest.getDefaultInstance(),
                     TakeSnapshotReply.getDefaultInstance());
     public static final KvMethod<BackupRequest, BackupPart> BACKUP =
             new KvMethod<>(
                     "Backup",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     BackupRequest.getDefaultInstance(),
                     BackupPart.getDefaultInstance(),
                     (request, part) -> Optional.empty());
@@ -236,7 +237,7 @@ public final class KvMethod<Q extends Message, A extends Message> {
     public static final KvMethod<FoundRequest, FoundReply> FOUND =
             call(
                     "Found",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     FoundRequest.getDefaultInstance(),
                     FoundReply.getDefaultInstance());
 
@@ -244,20 +245,20 @@ public final class KvMethod<Q extends Message, A extends Message> {
     public static final KvMethod<RejectCommandRequest, RejectCommandReply> REJECT_COMMAND =
             call(
                     "RejectCommand",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     RejectCommandRequest.getDefaultInstance(),
                     RejectCommandReply.getDefaultInstance());
 
     public static final KvMethod<GetUsersRequest, UserTable> GET_USERS =
             call(
                     "GetUsers",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     GetUsersRequest.getDefaultInstance(),
                     UserTable.getDefaultInstance());
     public static final KvMethod<UserTable, SetUsersReply> SET_USERS =
             call(
                     "SetUsers",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     UserTable.getDefaultInstance(),
                     SetUsersReply.getDefaultInstance());
 
@@ -265,50 +266,50 @@ public final class KvMethod<Q extends Message, A extends Message> {
     public static final KvMethod<LoginRequest, LoginReply> LOGIN =
             call(
                     "Login",
-                    KvRole.MONITOR,
+                    Role.MONITOR,
                     LoginRequest.getDefaultInstance(),
                     LoginReply.getDefaultInstance());
 
     public static final KvMethod<ListNamespacesRequest, NamespaceOverview> LIST_NAMESPACES =
             call(
                     "ListNamespaces",
-                    KvRole.MONITOR,
+                    Role.MONITOR,
                     ListNamespacesRequest.getDefaultInstance(),
                     NamespaceOverview.getDefaultInstance());
     public static final KvMethod<CreateNamespaceRequest, Namespace> CREATE_NAMESPACE =
             call(
                     "CreateNamespace",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     CreateNamespaceRequest.getDefaultInstance(),
                     Namespace.getDefaultInstance());
     public static final KvMethod<UpdateNamespaceRequest, Namespace> UPDATE_NAMESPACE =
             call(
                     "UpdateNamespace",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     UpdateNamespaceRequest.getDefaultInstance(),
                     Namespace.getDefaultInstance());
     public static final KvMethod<DeleteNamespaceRequest, DeleteNamespaceReply> DELETE_NAMESPACE =
             call(
                     "DeleteNamespace",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     DeleteNamespaceRequest.getDefaultInstance(),
                     DeleteNamespaceReply.getDefaultInstance());
     public static final KvMethod<PlanMovesRequest, MovePlan> PLAN_MOVES =
             call(
                     "PlanMoves",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     PlanMovesRequest.getDefaultInstance(),
                     MovePlan.getDefaultInstance());
     public static final KvMethod<MovePlan, StartMovesReply> START_MOVES =
             call(
                     "StartMoves",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     MovePlan.getDefaultInstance(),
                     StartMovesReply.getDefaultInstance());
     public static final KvMethod<UploadBackupRequest, UploadBackupReply> UPLOAD_BACKUP =
             call(
                     "UploadBackup",
-                    KvRole.ADMIN,
+                    Role.ADMIN,
                     UploadBackupRequest.getDefaultInstance(),
                     UploadBackupReply.getDefaultInstance());
 
@@ -353,14 +354,14 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     UPLOAD_BACKUP);
 
     private final String name;
-    private final KvRole needs;
+    private final Role needs;
     private final Q request;
     private final A reply;
     private final @Nullable BiFunction<Q, A, Optional<Q>> next;
 
     private KvMethod(
             String name,
-            KvRole needs,
+            Role needs,
             Q request,
             A reply,
             @Nullable BiFunction<Q, A, Optional<Q>> next) {
@@ -372,7 +373,7 @@ public final class KvMethod<Q extends Message, A extends Message> {
     }
 
     private static <Q extends Message, A extends Message> KvMethod<Q, A> call(
-            String name, KvRole needs, Q request, A reply) {
+            String name, Role needs, Q request, A reply) {
         return new KvMethod<>(name, needs, request, reply, null);
     }
 
@@ -395,7 +396,8 @@ public final class KvMethod<Q extends Message, A extends Message> {
     }
 
     /** The role that callers of this method need, if nodes authenticate their callers. */
-    public KvRole needs() {
+    @SuppressWarnings("exports")
+    public Role needs() {
         return needs;
     }
 
@@ -405,7 +407,7 @@ public final class KvMethod<Q extends Message, A extends Message> {
      * @hidden
      */
     public boolean isAboutData() {
-        return needs == KvRole.READ || needs == KvRole.WRITE;
+        return needs == Role.READ || needs == Role.WRITE;
     }
 
     /** The default instance of the request type. */

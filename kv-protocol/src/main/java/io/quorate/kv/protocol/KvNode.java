@@ -1,6 +1,7 @@
 package io.quorate.kv.protocol;
 
 import com.google.protobuf.ByteString;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.api.Settings;
 import io.quorate.kv.KvLimits;
@@ -47,7 +48,8 @@ public interface KvNode {
      *
      * @param what the name of the command, for the message
      */
-    Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what);
+    @SuppressWarnings("exports")
+    Optional<KvFailure> refusal(KvCaller caller, Role needed, String what);
 
     KvLimits limits();
 

@@ -1,5 +1,6 @@
 package io.quorate.kv.protocol;
 
+import io.quorate.admin.wire.CertificateOwner;
 import io.quorate.admin.wire.TlsContent;
 import io.quorate.admin.wire.TlsFiles;
 import io.quorate.api.HostPort;
@@ -30,11 +31,13 @@ import javax.net.ssl.TrustManager;
  * @param trust the authorities that sign the other side's certificates
  * @param source supplies the content of the files in place of reading them; empty to read them
  */
+// Only front ends, which run on the class path of a server, name the internal type.
+@SuppressWarnings("exports")
 public record KvTls(
         Optional<Path> certificate,
         Optional<Path> key,
         Optional<Path> trust,
-        Optional<Supplier<LoadedTls>> source) {
+        Optional<Supplier<TlsContent>> source) {
 
     /**
      * Checks that the certificate and the key are either both given or both absent.
@@ -63,7 +66,7 @@ public record KvTls(
      * Returns a copy that gets the certificate, the key and the trusted authorities from {@code
      * loaded} instead of reading their files.
      */
-    public KvTls from(Supplier<LoadedTls> loaded) {
+    public KvTls from(Supplier<TlsContent> loaded) {
         return new KvTls(certificate, key, trust, Optional.of(loaded));
     }
 
@@ -73,8 +76,8 @@ public record KvTls(
      *
      * @throws IllegalArgumentException if a file cannot be used; the message names it
      */
-    public Reloadable<LoadedTls> load() {
-        return files().load(LoadedTls::new);
+    public Reloadable<TlsContent> load() {
+        return files().load();
     }
 
     private TlsFiles files() {
@@ -88,19 +91,19 @@ public record KvTls(
      *
      * @throws IllegalArgumentException if a file cannot be used now; the message names it
      */
-    public Supplier<LoadedTls> contents() {
+    public Supplier<TlsContent> contents() {
         if (source.isPresent()) {
             return source.get();
         }
-        Reloadable<LoadedTls> files = load();
+        Reloadable<TlsContent> files = load();
         return () -> {
             files.reload();
             return files.get();
         };
     }
 
-    private LoadedTls current() {
-        return source.map(Supplier::get).orElseGet(() -> new LoadedTls(new TlsContent(files())));
+    private TlsContent current() {
+        return source.map(Supplier::get).orElseGet(() -> new TlsContent(files()));
     }
 
     /**
@@ -108,10 +111,10 @@ public record KvTls(
      *
      * @throws IllegalArgumentException if the file cannot be used; the message names it
      */
-    public Optional<CertificateNames> names() {
-        return source.map(loaded -> loaded.get().content().own())
+    public Optional<CertificateOwner> names() {
+        return source.map(loaded -> loaded.get().own())
                 .orElseGet(() -> certificate.map(file -> PemFiles.certificates(file).get(0)))
-                .map(CertificateNames::of);
+                .map(CertificateOwner::of);
     }
 
     /**
@@ -142,8 +145,7 @@ public record KvTls(
      * @throws IllegalArgumentException if a file cannot be used; the message names it
      */
     public SSLContext sslContext() {
-        Supplier<LoadedTls> newest = contents();
-        return TlsFiles.sslContext(() -> newest.get().content());
+        return TlsFiles.sslContext(contents());
     }
 
     /**

@@ -11,7 +11,7 @@
  *       {@link KvService} serves them; {@link KvSink}, {@link KvStream}, {@link KvFailure}.
  *   <li>A front end: {@link KvFrontEnd}, {@link FrontEndContext}, and {@link KvNode} for one with
  *       commands of its own. {@link ReplyQueue} batches its replies.
- *   <li>Callers: {@link KvAdmission} authorizes a {@link KvCaller} by its {@link KvRole}.
+ *   <li>Callers: {@link KvAdmission} authorizes a {@link KvCaller} by its role.
  *   <li>Limits of connections and memory: {@link ClientBudget}, {@link ConnectionLimit}, {@link
  *       BufferLimit}, {@link FrontEndLimits}.
  *   <li>A client's connection: {@link PendingCalls}, {@link SharedTimer}, {@link Backoff}, {@link

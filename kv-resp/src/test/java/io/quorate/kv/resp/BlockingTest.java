@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.concurrent.Future;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.KvErrorCode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.resp.TestFrontEnd.Peer;
 import io.quorate.kv.resp.program.RespProgram;
@@ -375,9 +375,9 @@ class BlockingTest {
 
     @Test
     void endsWhenItsRoleIsRevoked() {
-        node.tokens.put("w", KvRole.WRITE);
+        node.tokens.put("w", Role.WRITE);
         worker.ask("auth w", "blpop k 0");
-        node.tokens.put("w", KvRole.READ);
+        node.tokens.put("w", Role.READ);
         worker.idle(1);
         assertThat(worker.replies())
                 .isEqualTo("-NOPERM blpop needs the role write, and default has read");

@@ -3,8 +3,8 @@ package io.quorate.kv.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.protocol.BufferLimit;
-import io.quorate.kv.protocol.KvRole;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -25,7 +25,7 @@ class ConnectionTest {
 
     @Test
     void checksTheRoleOfEachCommand() {
-        node.tokens.putAll(Map.of("r", KvRole.READ, "w", KvRole.WRITE));
+        node.tokens.putAll(Map.of("r", Role.READ, "w", Role.WRITE));
         for (String request : List.of("get k", "ping", "hello 3", "info", "watch k")) {
             assertThat(client.ask(request)).startsWith("-NOAUTH");
         }
@@ -44,9 +44,9 @@ class ConnectionTest {
 
     @Test
     void revocationReachesOpenConnectionsAndTransactions() {
-        node.tokens.putAll(Map.of("r", KvRole.READ, "w", KvRole.WRITE));
+        node.tokens.putAll(Map.of("r", Role.READ, "w", Role.WRITE));
         client.ask("auth w", "multi", "incr k");
-        node.tokens.put("w", KvRole.READ);
+        node.tokens.put("w", Role.READ);
         assertThat(client.ask("exec", "get k"))
                 .isEqualTo("-NOPERM incr needs the role write, and default has read $-1");
         node.tokens.remove("w");
@@ -55,7 +55,7 @@ class ConnectionTest {
 
     @Test
     void anUnauthenticatedCallerGetsLittleMemoryAndTime() {
-        node.tokens.put("w", KvRole.WRITE);
+        node.tokens.put("w", Role.WRITE);
         assertThat(frontEnd.connect().ask(set(20_000))).endsWith("unauthenticated bulk length");
         assertThat(client.ask("auth w", set(20_000))).isEqualTo("+OK +OK");
         client.idle(61);

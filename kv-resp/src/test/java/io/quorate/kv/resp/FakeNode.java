@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.api.Settings;
@@ -31,7 +32,6 @@ import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
@@ -84,7 +84,7 @@ public class FakeNode implements KvNode, KvService {
     public long lastSteps;
 
     final Deque<Fault> faults = new ArrayDeque<>();
-    final Map<String, KvRole> tokens = new HashMap<>();
+    final Map<String, Role> tokens = new HashMap<>();
     final StatusReply.Builder status =
             StatusReply.newBuilder().setNode(1).setLeader(1).setCluster("test");
     Fault otherwise = Supplier::get;
@@ -453,10 +453,10 @@ public class FakeNode implements KvNode, KvService {
     }
 
     @Override
-    public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
-        KvRole role =
+    public Optional<KvFailure> refusal(KvCaller caller, Role needed, String what) {
+        Role role =
                 tokens.isEmpty()
-                        ? KvRole.ADMIN
+                        ? Role.ADMIN
                         : tokens.get(caller.token().map(KvToken::secret).orElse(""));
         if (role == null) {
             return Optional.of(failure(KvErrorCode.UNAUTHENTICATED, "unknown"));

@@ -4,12 +4,12 @@ import com.google.protobuf.ByteString;
 import io.quorate.admin.v1.Policy;
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.KvToken;
@@ -115,7 +115,7 @@ class NodeWithUsers extends FakeNode
                         .map(token -> token.secret().replace("-token", ""))
                         .orElse(DEFAULT_USER);
         if (name.equals(DEFAULT_USER) && users.user(name).isEmpty()) {
-            return Rights.ofRole(name, KvRole.ADMIN);
+            return Rights.ofRole(name, Role.ADMIN);
         }
         return users.user(name)
                 .filter(user ->

@@ -2,8 +2,8 @@ package io.quorate.kv.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.KvErrorCode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.resp.TestFrontEnd.Peer;
 import io.quorate.kv.v1.MemberStatus;
@@ -225,7 +225,7 @@ class PubSubTest {
     @Test
     void aSubscriberIsNeverIdleButNeedsItsRole() {
         publisher.ask("config set timeout 5");
-        node.tokens.putAll(Map.of("r", KvRole.READ, "w", KvRole.WRITE));
+        node.tokens.putAll(Map.of("r", Role.READ, "w", Role.WRITE));
         assertThat(second.ask("subscribe a")).startsWith("-NOAUTH");
         assertThat(subscriber.ask("auth r", "publish a 1", "subscribe a"))
                 .startsWith("+OK -NOPERM publish needs the role write, and default has read *3");
@@ -333,7 +333,7 @@ class PubSubTest {
 
     @Test
     void aClientWithoutTheRoleAdminListsOnlyItself() {
-        node.tokens.put("w", KvRole.WRITE);
+        node.tokens.put("w", Role.WRITE);
         assertThat(second.ask("auth w", "client list")).contains("id=2 ").doesNotContain("id=1 ");
     }
 }

@@ -2,8 +2,8 @@ package io.quorate.kv.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.KvErrorCode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.resp.TestFrontEnd.Peer;
 import java.util.Map;
@@ -104,7 +104,7 @@ class ServerCommandsTest {
 
     @Test
     void aWriterMaySetKeySpaceEventsAndNothingElse() {
-        frontEnd.node.tokens.putAll(Map.of("r", KvRole.READ, "w", KvRole.WRITE));
+        frontEnd.node.tokens.putAll(Map.of("r", Role.READ, "w", Role.WRITE));
         assertThat(client.ask("auth r", "config set notify-keyspace-events A")).contains("-NOPERM");
         assertThat(client.ask("auth w", "config set notify-keyspace-events A"))
                 .isEqualTo("+OK +OK");

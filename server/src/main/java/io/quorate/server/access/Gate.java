@@ -7,13 +7,13 @@ import io.quorate.admin.access.Guard;
 import io.quorate.admin.access.UserLookup;
 import io.quorate.admin.v1.RedisLimits;
 import io.quorate.admin.wire.CallFailure;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.session.ClusterCheck;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.Refusal;
@@ -115,7 +115,7 @@ public final class Gate {
      *
      * @param what the name of the action
      */
-    public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
+    public Optional<KvFailure> refusal(KvCaller caller, Role needed, String what) {
         return identify(caller).lacking(needed, what);
     }
 
@@ -130,7 +130,7 @@ public final class Gate {
 
     /** Whether a caller may see the keys of all protocols and databases, and who uses them. */
     public static boolean maySeeAllKeys(Rights rights) {
-        return rights.has(KvRole.READ)
+        return rights.has(Role.READ)
                 && rights.redisLimits().map(RedisLimits::getAllDatabases).orElse(true);
     }
 
@@ -210,8 +210,8 @@ public final class Gate {
                 || (isAboutStatus(method, request) && users.callers().showsStatusTo(caller))) {
             return Optional.empty();
         }
-        if (hashesState(request) && !rights.has(KvRole.READ)) {
-            return lacking(rights, KvRole.READ, "a digest");
+        if (hashesState(request) && !rights.has(Role.READ)) {
+            return lacking(rights, Role.READ, "a digest");
         }
         if (rights.has(method.needs())) {
             return DataRules.closedProgram(rights, request).map(lack -> denial(rights, lack));
@@ -224,7 +224,7 @@ public final class Gate {
         return lacking(rights, method.needs(), method.name());
     }
 
-    private static Optional<Denial> lacking(Rights rights, KvRole needed, String what) {
+    private static Optional<Denial> lacking(Rights rights, Role needed, String what) {
         Refusal.Reason reason = rights.isKnown() ? Refusal.Reason.COMMAND : Refusal.Reason.LOGIN;
         return rights.lacking(needed, what).map(failure -> new Denial(failure, reason, ""));
     }
@@ -235,7 +235,7 @@ public final class Gate {
 
     /** See {@link CallerLookup#forStatus}. */
     static boolean isAboutStatus(KvMethod<?, ?> method, Message request) {
-        return (method.needs() == KvRole.MONITOR && !hashesState(request))
+        return (method.needs() == Role.MONITOR && !hashesState(request))
                 || (request instanceof WriteRequest write && write.hasDryRun());
     }
 

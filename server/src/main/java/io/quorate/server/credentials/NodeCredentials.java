@@ -2,12 +2,12 @@ package io.quorate.server.credentials;
 
 import io.quorate.admin.access.Caller;
 import io.quorate.admin.access.UsersFile;
+import io.quorate.admin.wire.TlsContent;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.support.Reloadable;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
-import io.quorate.kv.protocol.LoadedTls;
 import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
@@ -35,7 +35,7 @@ public final class NodeCredentials implements NodeService {
     private final NodeConfig config;
     private final Scheduler scheduler;
     private final Optional<UsersFile> users;
-    private final Optional<Reloadable<LoadedTls>> tls;
+    private final Optional<Reloadable<TlsContent>> tls;
     private final Optional<Reloadable<KvToken>> token;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 

@@ -1,6 +1,7 @@
 package io.quorate.server.frontend;
 
 import com.google.protobuf.ByteString;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.api.Settings;
 import io.quorate.api.support.ApplyCost;
@@ -13,7 +14,6 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
@@ -72,7 +72,7 @@ record ServedNode(
     }
 
     @Override
-    public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
+    public Optional<KvFailure> refusal(KvCaller caller, Role needed, String what) {
         return gate.refusal(caller, needed, what);
     }
 

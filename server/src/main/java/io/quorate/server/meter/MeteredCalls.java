@@ -1,9 +1,9 @@
 package io.quorate.server.meter;
 
 import com.google.protobuf.Message;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
@@ -33,7 +33,7 @@ public record MeteredCalls(
 
             return RequestKind.WAIT;
         }
-        return method.needs() == KvRole.READ ? RequestKind.READ : RequestKind.OTHER;
+        return method.needs() == Role.READ ? RequestKind.READ : RequestKind.OTHER;
     }
 
     @Override

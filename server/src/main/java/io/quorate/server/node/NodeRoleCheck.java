@@ -1,7 +1,7 @@
 package io.quorate.server.node;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.protocol.KvCaller;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.server.access.Gate;
@@ -28,7 +28,7 @@ final class NodeRoleCheck {
                         own.tls().filter(tls -> tls.trust().isPresent()).flatMap(KvTls::names),
                         own.token(),
                         false);
-        return gate.refusal(asCaller, KvRole.NODE, "calling other nodes")
+        return gate.refusal(asCaller, Role.NODE, "calling other nodes")
                 .filter(why -> config.clients().users().isPresent())
                 .map(why ->
                         "is not known as a node to "

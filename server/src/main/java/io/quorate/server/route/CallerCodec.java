@@ -1,7 +1,7 @@
 package io.quorate.server.route;
 
 import com.google.protobuf.ByteString;
-import io.quorate.kv.protocol.CertificateNames;
+import io.quorate.admin.wire.CertificateOwner;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.server.tunnel.v1.Caller;
@@ -41,7 +41,7 @@ final class CallerCodec {
                 when(caller.hasAddress(), caller.getAddress()).map(CallerCodec::address),
                 when(caller.hasSubject(), caller.getSubject())
                         .map(subject ->
-                                new CertificateNames(
+                                new CertificateOwner(
                                         new X500Principal(subject.toByteArray()),
                                         caller.getUrisList())),
                 when(caller.hasToken(), caller.getToken()).map(KvToken::shown),

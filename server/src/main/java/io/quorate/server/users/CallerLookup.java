@@ -6,7 +6,6 @@ import io.quorate.admin.access.Users;
 import io.quorate.admin.wire.CertificateOwner;
 import io.quorate.admin.wire.Role;
 import io.quorate.kv.protocol.KvCaller;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.NamespacePrefix;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class CallerLookup {
 
     private static final Rights STRANGER =
-            Rights.ofRole("an unknown caller", KvRole.MONITOR).asTenant();
+            Rights.ofRole("an unknown caller", Role.MONITOR).asTenant();
 
     /** The token of a login as {@code default} that needed no password. */
     private static final String ANONYMOUS = UserIndex.ANY_PASSWORD + AccessControl.DEFAULT_USER;
@@ -139,7 +138,7 @@ public final class CallerLookup {
      * halfway through creating their own user.
      */
     private boolean ignoresCredentials(Caller caller, Rights anonymous) {
-        return caller.token().isEmpty() ? anonymous.has(KvRole.ADMIN) : ignoresTokens();
+        return caller.token().isEmpty() ? anonymous.has(Role.ADMIN) : ignoresTokens();
     }
 
     /** The rights of the user whose credentials a caller shows, with or without the prefix. */
@@ -160,7 +159,7 @@ public final class CallerLookup {
 
     private Optional<Rights> inFile(Caller caller) {
         return file.flatMap(lines -> lines.get().find(caller, clock.get(), namespace()).user())
-                .map(user -> Rights.ofRole(user.name(), KvRole.valueOf(user.role().name())));
+                .map(user -> Rights.ofRole(user.name(), user.role()));
     }
 
     private Optional<Rights> inStore(Caller caller) {
@@ -240,7 +239,7 @@ public final class CallerLookup {
         return users.has(AccessControl.DEFAULT_USER)
                 ? inCluster.flatMap(rights -> users.anonymous()).map(Rights::asTenant)
                 : inCluster
-                        .filter(rights -> rights.has(KvRole.ADMIN))
+                        .filter(rights -> rights.has(Role.ADMIN))
                         .flatMap(rights ->
                                 users.anonymous()
                                         .map(own -> rights.isOperator() ? own : own.asTenant()));
@@ -305,10 +304,10 @@ public final class CallerLookup {
     public Users.Finding finding(Rights rights) {
         Rights counted = forStatus(rights);
         // The pages for admins, such as the config, are about the whole node.
-        boolean isConfined = cluster == null && counted.has(KvRole.NODE) && !counted.isOperator();
+        boolean isConfined = cluster == null && counted.has(Role.NODE) && !counted.isOperator();
         return counted.role()
-                .map(role -> isConfined ? KvRole.WRITE : role)
-                .map(role -> Users.Finding.of(new User(counted.user(), Role.valueOf(role.name()))))
+                .map(role -> isConfined ? Role.WRITE : role)
+                .map(role -> Users.Finding.of(new User(counted.user(), role)))
                 .orElseGet(() ->
                         Users.Finding.nobody(
                                 counted.refusal().orElseThrow().detail().getMessage()));

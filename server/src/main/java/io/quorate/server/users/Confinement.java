@@ -2,9 +2,9 @@ package io.quorate.server.users;
 
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.Operators;
 import io.quorate.kv.protocol.access.UserEditor;
@@ -32,7 +32,7 @@ final class Confinement {
         boolean isOpen =
                 !callers.hasFile()
                         && users.anonymous()
-                                .filter(rights -> rights.isOperator() && rights.has(KvRole.ADMIN))
+                                .filter(rights -> rights.isOperator() && rights.has(Role.ADMIN))
                                 .isPresent();
         return !isOpen
                 && !users.user(user)

@@ -6,8 +6,8 @@ import io.quorate.admin.access.Caller;
 import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.User;
 import io.quorate.admin.access.Users;
+import io.quorate.admin.wire.CertificateOwner;
 import io.quorate.api.Bytes;
-import io.quorate.kv.protocol.CertificateNames;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.NamespacePrefix;
@@ -144,7 +144,7 @@ public final class NamespaceLookup {
                 .filter(name -> !ofDefault.get().hasToken(token));
     }
 
-    private Optional<String> byCertificate(CertificateNames names) {
+    private Optional<String> byCertificate(CertificateOwner names) {
         return Optional.of(UserIndex.commonName(names.subject()))
                 .filter(CredentialPrefixes::isOnCommonName)
                 .flatMap(this::byName);

@@ -9,7 +9,7 @@ import io.quorate.admin.v1.Policy;
 import io.quorate.admin.v1.Secrets;
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
-import io.quorate.kv.protocol.KvRole;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.Passwords;
@@ -76,7 +76,7 @@ public final class UserIndex {
         Optional<Rights> ofDefault =
                 has(AccessControl.DEFAULT_USER)
                         ? withAnyPassword(AccessControl.DEFAULT_USER)
-                        : Optional.of(Rights.ofRole(AccessControl.DEFAULT_USER, KvRole.ADMIN));
+                        : Optional.of(Rights.ofRole(AccessControl.DEFAULT_USER, Role.ADMIN));
         this.anonymous = table.getLoginRequired() ? Optional.empty() : ofDefault;
     }
 

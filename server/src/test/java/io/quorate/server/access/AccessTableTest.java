@@ -15,7 +15,6 @@ import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvProtocol;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
@@ -54,42 +53,42 @@ class AccessTableTest {
     private static final String DONE = "done";
 
     /** The expected role of each call, written out so that a change by mistake is noticed. */
-    private static final Map<String, KvRole> TABLE =
+    private static final Map<String, Role> TABLE =
             Map.ofEntries(
-                    Map.entry("Write", KvRole.WRITE),
-                    Map.entry("ReadVersion", KvRole.READ),
-                    Map.entry("Get", KvRole.READ),
-                    Map.entry("Query", KvRole.READ),
-                    Map.entry("Range", KvRole.READ),
-                    Map.entry("RangeStream", KvRole.READ),
-                    Map.entry("ListColumnFamilies", KvRole.READ),
-                    Map.entry("Watch", KvRole.READ),
-                    Map.entry("Status", KvRole.MONITOR),
-                    Map.entry("Statistics", KvRole.MONITOR),
-                    Map.entry("ClusterHealth", KvRole.MONITOR),
-                    Map.entry("Ping", KvRole.MONITOR),
-                    Map.entry("Top", KvRole.MONITOR),
-                    Map.entry("SetFault", KvRole.ADMIN),
-                    Map.entry("Digests", KvRole.NODE),
-                    Map.entry("State", KvRole.NODE),
-                    Map.entry("Members", KvRole.ADMIN),
-                    Map.entry("ChangeMembers", KvRole.ADMIN),
-                    Map.entry("TransferLeadership", KvRole.ADMIN),
-                    Map.entry("ChangeEngine", KvRole.ADMIN),
-                    Map.entry("TakeSnapshot", KvRole.ADMIN),
-                    Map.entry("Backup", KvRole.ADMIN),
-                    Map.entry("Found", KvRole.ADMIN),
-                    Map.entry("RejectCommand", KvRole.ADMIN),
-                    Map.entry("GetUsers", KvRole.ADMIN),
-                    Map.entry("SetUsers", KvRole.ADMIN),
-                    Map.entry("ListNamespaces", KvRole.MONITOR),
-                    Map.entry("CreateNamespace", KvRole.ADMIN),
-                    Map.entry("UpdateNamespace", KvRole.ADMIN),
-                    Map.entry("DeleteNamespace", KvRole.ADMIN),
-                    Map.entry("PlanMoves", KvRole.ADMIN),
-                    Map.entry("StartMoves", KvRole.ADMIN),
-                    Map.entry("UploadBackup", KvRole.ADMIN),
-                    Map.entry("Login", KvRole.MONITOR));
+                    Map.entry("Write", Role.WRITE),
+                    Map.entry("ReadVersion", Role.READ),
+                    Map.entry("Get", Role.READ),
+                    Map.entry("Query", Role.READ),
+                    Map.entry("Range", Role.READ),
+                    Map.entry("RangeStream", Role.READ),
+                    Map.entry("ListColumnFamilies", Role.READ),
+                    Map.entry("Watch", Role.READ),
+                    Map.entry("Status", Role.MONITOR),
+                    Map.entry("Statistics", Role.MONITOR),
+                    Map.entry("ClusterHealth", Role.MONITOR),
+                    Map.entry("Ping", Role.MONITOR),
+                    Map.entry("Top", Role.MONITOR),
+                    Map.entry("SetFault", Role.ADMIN),
+                    Map.entry("Digests", Role.NODE),
+                    Map.entry("State", Role.NODE),
+                    Map.entry("Members", Role.ADMIN),
+                    Map.entry("ChangeMembers", Role.ADMIN),
+                    Map.entry("TransferLeadership", Role.ADMIN),
+                    Map.entry("ChangeEngine", Role.ADMIN),
+                    Map.entry("TakeSnapshot", Role.ADMIN),
+                    Map.entry("Backup", Role.ADMIN),
+                    Map.entry("Found", Role.ADMIN),
+                    Map.entry("RejectCommand", Role.ADMIN),
+                    Map.entry("GetUsers", Role.ADMIN),
+                    Map.entry("SetUsers", Role.ADMIN),
+                    Map.entry("ListNamespaces", Role.MONITOR),
+                    Map.entry("CreateNamespace", Role.ADMIN),
+                    Map.entry("UpdateNamespace", Role.ADMIN),
+                    Map.entry("DeleteNamespace", Role.ADMIN),
+                    Map.entry("PlanMoves", Role.ADMIN),
+                    Map.entry("StartMoves", Role.ADMIN),
+                    Map.entry("UploadBackup", Role.ADMIN),
+                    Map.entry("Login", Role.MONITOR));
 
     /** Answers every call, and counts them. */
     private static final class Everything implements KvService {
@@ -146,18 +145,18 @@ class AccessTableTest {
     @TempDir private Path directory;
 
     private final Everything service = new Everything();
-    private final Map<KvRole, KvToken> tokens = new EnumMap<>(KvRole.class);
+    private final Map<Role, KvToken> tokens = new EnumMap<>(Role.class);
     private final KvToken expired = KvToken.of(TokenText.make("expired"));
     private final StringBuilder users = new StringBuilder();
 
     @BeforeEach
     void makeUsers() {
-        for (KvRole role : KvRole.values()) {
+        for (Role role : Role.values()) {
             KvToken token = KvToken.of(TokenText.make(role.word()));
             tokens.put(role, token);
             users.append(
                             UsersText.line(
-                                    token.secret(), Role.valueOf(role.name()), Optional.empty()))
+                                    token.secret(), role, Optional.empty()))
                     .append('\n');
             users.append(role.word() + "-c " + role.word() + " uri quorate://t/" + role + "\n");
         }
@@ -224,12 +223,12 @@ class AccessTableTest {
         }
     }
 
-    private static Map<String, String> expected(String protocol, KvRole role) {
+    private static Map<String, String> expected(String protocol, Role role) {
         Map<String, String> expected = new LinkedHashMap<>();
         for (KvMethod<?, ?> method : methods(protocol)) {
-            KvRole needed = TABLE.get(method.name());
+            Role needed = TABLE.get(method.name());
             assertThat(needed).as("the role that " + method + " needs").isNotNull();
-            boolean isTenant = role == KvRole.READ || role == KvRole.WRITE;
+            boolean isTenant = role == Role.READ || role == Role.WRITE;
             boolean isAllowed =
                     needed != null
                             && role.includes(needed)
@@ -243,7 +242,7 @@ class AccessTableTest {
     @ValueSource(strings = {"grpc", "thrift"})
     void everyRoleHasItsCallsAndNoOthers(String protocol) throws Exception {
         try (KvFrontEnd frontEnd = serve(protocol, Optional.empty())) {
-            for (KvRole role : KvRole.values()) {
+            for (Role role : Role.values()) {
                 KvToken token = tokens.get(role);
                 assertThat(token).isNotNull();
                 service.asked.set(0);
@@ -282,7 +281,7 @@ class AccessTableTest {
         authority.writeTo(directory.resolve("ca.crt"));
         KvTls own = issue(authority, "nobody", "quorate://t/nobody");
         try (KvFrontEnd frontEnd = serve(protocol, Optional.of(own))) {
-            for (KvRole role : KvRole.values()) {
+            for (Role role : Role.values()) {
                 KvTls shown = issue(authority, role.word(), "quorate://t/" + role);
                 assertThat(outcomes(protocol, frontEnd, KvSecurity.NONE.over(shown)))
                         .as(role.word())
@@ -291,10 +290,10 @@ class AccessTableTest {
             KvSecurity plain = KvSecurity.NONE.over(KvTls.trusting(directory.resolve("ca.crt")));
             mayOnlyLogIn(protocol, frontEnd, plain);
             mayOnlyLogIn(protocol, frontEnd, KvSecurity.NONE.over(own));
-            KvToken writer = tokens.get(KvRole.WRITE);
+            KvToken writer = tokens.get(Role.WRITE);
             assertThat(writer).isNotNull();
             assertThat(outcomes(protocol, frontEnd, plain.showing(writer)))
-                    .isEqualTo(expected(protocol, KvRole.WRITE));
+                    .isEqualTo(expected(protocol, Role.WRITE));
         }
     }
 

@@ -9,11 +9,11 @@ import io.quorate.admin.access.AdminAccess;
 import io.quorate.admin.v1.Grant.Space;
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.BlockingSink;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
@@ -199,7 +199,7 @@ class DataRulesTest {
                         KvMethod.administration().stream()
                                 .noneMatch(method ->
                                         method.name().equals(name)
-                                                && method.needs() == KvRole.MONITOR))
+                                                && method.needs() == Role.MONITOR))
                 .containsExactlyInAnyOrder(
                         "Status", "Statistics", "ClusterHealth", "Ping", "Top", "dry_run");
     }

@@ -16,7 +16,6 @@ import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.client.KvWatch;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvToken;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,31 +51,31 @@ class KnownCallersTest {
 
     @TempDir private Path directory;
 
-    private final Map<KvRole, KvToken> tokens = new TreeMap<>();
-    private final Map<KvRole, String> lines = new TreeMap<>();
+    private final Map<Role, KvToken> tokens = new TreeMap<>();
+    private final Map<Role, String> lines = new TreeMap<>();
 
     @BeforeEach
     void makeUsers() throws IOException {
-        for (KvRole role : KvRole.values()) {
+        for (Role role : Role.values()) {
             KvToken token = KvToken.of(TokenText.make(role.word()));
             tokens.put(role, token);
             lines.put(
                     role,
-                    UsersText.line(token.secret(), Role.valueOf(role.name()), Optional.empty()));
+                    UsersText.line(token.secret(), role, Optional.empty()));
         }
-        Files.writeString(directory.resolve("node.token"), token(KvRole.NODE).secret() + "\n");
-        writeUsers(KvRole.values());
+        Files.writeString(directory.resolve("node.token"), token(Role.NODE).secret() + "\n");
+        writeUsers(Role.values());
     }
 
-    private void writeUsers(KvRole... roles) throws IOException {
+    private void writeUsers(Role... roles) throws IOException {
         List<String> text = new ArrayList<>();
-        for (KvRole role : roles) {
+        for (Role role : roles) {
             text.add(String.valueOf(lines.get(role)));
         }
         Files.write(directory.resolve("users"), text);
     }
 
-    private KvToken token(KvRole role) {
+    private KvToken token(Role role) {
         KvToken token = tokens.get(role);
         assertThat(token).isNotNull();
         return token;
@@ -120,8 +119,8 @@ class KnownCallersTest {
     @ValueSource(strings = {"grpc", "thrift"})
     void clientsDoWhatTheirRoleAllowsWhereverTheLeaderIs(String protocol) throws IOException {
         try (TestNodes nodes = cluster();
-                KvClient writer = client(nodes, protocol, token(KvRole.WRITE));
-                KvClient reader = client(nodes, protocol, token(KvRole.READ));
+                KvClient writer = client(nodes, protocol, token(Role.WRITE));
+                KvClient reader = client(nodes, protocol, token(Role.READ));
                 KvClient nobody = client(nodes, protocol, null)) {
             writer.put("default", KEY, KEY).join();
             assertThat(writer.get("default", KEY, ReadMode.LINEARIZABLE).join()).contains(KEY);
@@ -136,9 +135,9 @@ class KnownCallersTest {
     @Test
     void nodesAskEachOtherAsNodes() throws Exception {
         try (TestNodes nodes = cluster();
-                KvClient writer = client(nodes, "grpc", token(KvRole.WRITE))) {
+                KvClient writer = client(nodes, "grpc", token(Role.WRITE))) {
             TestNodes.await(() ->
-                    get(nodes.node(1), "/cluster", token(KvRole.READ))
+                    get(nodes.node(1), "/cluster", token(Role.READ))
                                     .body()
                                     .split("\"health\":\"running\"", -1)
                                     .length
@@ -146,7 +145,7 @@ class KnownCallersTest {
             writer.put("default", KEY, KEY).join();
             int erring = nodes.leader() % 3 + 1;
             nodes.stop(erring);
-            Files.writeString(directory.resolve("node.token"), token(KvRole.READ).secret());
+            Files.writeString(directory.resolve("node.token"), token(Role.READ).secret());
             List<String> log = logged(() -> nodes.start(erring));
             assertThat(log)
                     .anySatisfy(line ->
@@ -159,12 +158,12 @@ class KnownCallersTest {
     @Test
     void aTokenThatIsRemovedEndsWatchesAndCalls() throws Exception {
         try (TestNodes nodes = cluster();
-                KvClient writer = client(nodes, "grpc", token(KvRole.WRITE));
-                KvClient reader = client(nodes, "grpc", token(KvRole.READ));
+                KvClient writer = client(nodes, "grpc", token(Role.WRITE));
+                KvClient reader = client(nodes, "grpc", token(Role.READ));
                 KvWatch watch = reader.watch("default", KEY).join()) {
             writer.put("default", KEY, KEY).join();
             assertThat(watch.next(Duration.ofSeconds(30))).isPresent();
-            writeUsers(KvRole.WRITE, KvRole.NODE);
+            writeUsers(Role.WRITE, Role.NODE);
             TestNodes.await(() -> isDenied(reader));
             assertThatThrownBy(
                             () -> {
@@ -209,24 +208,24 @@ class KnownCallersTest {
                 assertThat(get(node, page, KvToken.of(TokenText.make("read"))).statusCode())
                         .as(page)
                         .isEqualTo(401);
-                assertThat(get(node, page, token(KvRole.READ)).statusCode())
+                assertThat(get(node, page, token(Role.READ)).statusCode())
                         .as(page)
                         .isEqualTo(forAdmins ? 403 : shown);
-                assertThat(get(node, page, token(KvRole.ADMIN)).statusCode())
+                assertThat(get(node, page, token(Role.ADMIN)).statusCode())
                         .as(page)
                         .isEqualTo(shown);
             }
             String change = "/log-level?level=info";
-            for (KvRole role : KvRole.values()) {
+            for (Role role : Role.values()) {
                 assertThat(ask(node, "PUT", change, bearer(token(role))).statusCode())
                         .as(role.word())
-                        .isEqualTo(role == KvRole.ADMIN ? 200 : 403);
+                        .isEqualTo(role == Role.ADMIN ? 200 : 403);
             }
             assertThat(ask(node, "PUT", change, null).statusCode()).isEqualTo(401);
             String password =
                     Base64.getEncoder()
                             .encodeToString(
-                                    ("me:" + token(KvRole.READ).secret())
+                                    ("me:" + token(Role.READ).secret())
                                             .getBytes(StandardCharsets.UTF_8));
             assertThat(ask(node, "GET", "/status", "Basic " + password).statusCode())
                     .isEqualTo(200);
@@ -246,7 +245,7 @@ class KnownCallersTest {
         List<String> log =
                 logged(() -> {
                     try (TestNodes nodes = cluster("log.level=debug");
-                            KvClient reader = client(nodes, "grpc", token(KvRole.READ));
+                            KvClient reader = client(nodes, "grpc", token(Role.READ));
                             KvClient stranger = client(nodes, "thrift", wrong)) {
                         reader.get("default", KEY, ReadMode.LINEARIZABLE).join();
                         assertDenied(
@@ -255,7 +254,7 @@ class KnownCallersTest {
                                 "UNAUTHENTICATED", () -> stranger.put("default", KEY, KEY).join());
                         Node node = nodes.node(1);
                         for (String page : List.of("/config", "/status", "/events")) {
-                            shown.add(get(node, page, token(KvRole.ADMIN)).body());
+                            shown.add(get(node, page, token(Role.ADMIN)).body());
                         }
                         shown.add(get(node, "/status", wrong).body());
                     } catch (IOException e) {

@@ -12,7 +12,6 @@ import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvProtocol;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.v1.WriteRequest;
@@ -86,19 +85,19 @@ class ReadinessTest {
         }
     }
 
-    private String[] usersWith(KvToken token, KvRole role) throws IOException {
+    private String[] usersWith(KvToken token, Role role) throws IOException {
         Path users =
                 Files.writeString(
                         directory.resolve("users"),
                         UsersText.line(
-                                token.secret(), Role.valueOf(role.name()), Optional.empty()));
+                                token.secret(), role, Optional.empty()));
         Path file = Files.writeString(directory.resolve("node.token"), token.secret());
         return new String[] {"server.users=" + users, "server.node_token_file=" + file};
     }
 
     @Test
     void followerNeedsNoAccessToTheLeadersClientPort() throws IOException {
-        try (TestNodes nodes = start(usersWith(KvToken.of(TokenText.make("nodes")), KvRole.READ))) {
+        try (TestNodes nodes = start(usersWith(KvToken.of(TokenText.make("nodes")), Role.READ))) {
             awaitReady(nodes.node(nodes.follower()));
         }
     }

@@ -8,7 +8,7 @@ import io.quorate.admin.access.UsersText;
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.admin.wire.CertificateOwner;
-import io.quorate.kv.protocol.KvRole;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.Passwords;
 import io.quorate.kv.protocol.access.Rights;
@@ -53,11 +53,11 @@ class CallerLookupTest {
 
     @Test
     void tokenIsIgnoredOnlyUntilThereAreUsers() {
-        assertThat(identify("stale", null).has(KvRole.ADMIN)).isTrue();
+        assertThat(identify("stale", null).has(Role.ADMIN)).isTrue();
         editor.put(withToken("shop", 0).build());
         assertThat(identify("stale", null).isKnown()).isFalse();
-        assertThat(identify("shop.secret", null).role()).contains(KvRole.MONITOR);
-        assertThat(identify(null, null).has(KvRole.ADMIN)).isTrue();
+        assertThat(identify("shop.secret", null).role()).contains(Role.MONITOR);
+        assertThat(identify(null, null).has(Role.ADMIN)).isTrue();
     }
 
     @Test

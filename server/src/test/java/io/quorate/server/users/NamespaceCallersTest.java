@@ -8,9 +8,9 @@ import io.quorate.admin.access.Users;
 import io.quorate.admin.access.UsersText;
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
+import io.quorate.admin.wire.CertificateOwner;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
-import io.quorate.kv.protocol.CertificateNames;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.Operators;
@@ -71,7 +71,7 @@ class NamespaceCallersTest {
     private static KvCaller certified(String name) {
         return new KvCaller(
                 Optional.empty(),
-                Optional.of(new CertificateNames(new X500Principal("CN=" + name), List.of())),
+                Optional.of(new CertificateOwner(new X500Principal("CN=" + name), List.of())),
                 Optional.empty(),
                 false);
     }

@@ -2,6 +2,7 @@ package io.quorate.kv.etcd.auth;
 
 import io.quorate.admin.v1.Secrets;
 import io.quorate.admin.v1.StoredUser;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.v3.AuthUserAddRequest;
@@ -9,7 +10,6 @@ import io.quorate.kv.etcd.v3.AuthUserChangePasswordRequest;
 import io.quorate.kv.etcd.v3.AuthUserDeleteRequest;
 import io.quorate.kv.etcd.v3.AuthUserGrantRoleRequest;
 import io.quorate.kv.etcd.v3.AuthUserRevokeRoleRequest;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.Passwords;
 import io.quorate.kv.protocol.access.Rights;
@@ -37,7 +37,7 @@ public final class UserEdits {
                 users.user(ROOT)
                         .filter(user -> !user.getDisabled())
                         .orElseThrow(() -> AuthErrors.precondition("root user does not exist"));
-        if (!Rights.of(root, List.of()).has(KvRole.ADMIN)) {
+        if (!Rights.of(root, List.of()).has(Role.ADMIN)) {
             throw AuthErrors.precondition("root user does not have root role");
         }
         users.setLoginRequired(true);

@@ -1,8 +1,8 @@
 package io.quorate.kv.etcd.service;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.access.AccessControl;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +45,6 @@ final class Access {
 
     /** Whether a login can gain a right, which etcd's clients call enabled authentication. */
     boolean isEnabled() {
-        return !control.identify(NOBODY).has(KvRole.ADMIN);
+        return !control.identify(NOBODY).has(Role.ADMIN);
     }
 }

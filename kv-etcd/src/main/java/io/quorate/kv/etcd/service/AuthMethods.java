@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.quorate.admin.v1.Policy;
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.api.support.FutureFailure;
 import io.quorate.kv.KvErrorCode;
@@ -47,7 +48,6 @@ import io.quorate.kv.etcd.v3.AuthUserRevokeRoleResponse;
 import io.quorate.kv.etcd.v3.AuthenticateRequest;
 import io.quorate.kv.etcd.v3.AuthenticateResponse;
 import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.NamespacePrefix;
 import io.quorate.kv.protocol.access.Rights;
@@ -142,7 +142,7 @@ final class AuthMethods {
                         "Auth/UserList",
                         AuthUserListRequest.getDefaultInstance(),
                         "auth/user/list"),
-                Rule.role(KvRole.ADMIN),
+                Rule.role(Role.ADMIN),
                 (users, request) ->
                         AuthUserListResponse.newBuilder()
                                 .addAllUsers(
@@ -190,7 +190,7 @@ final class AuthMethods {
                         "Auth/RoleList",
                         AuthRoleListRequest.getDefaultInstance(),
                         "auth/role/list"),
-                Rule.role(KvRole.ADMIN),
+                Rule.role(Role.ADMIN),
                 (users, request) ->
                         AuthRoleListResponse.newBuilder()
                                 .addAllRoles(
@@ -211,7 +211,7 @@ final class AuthMethods {
     private <Q extends Message> void reads(
             ApiMethods.Row<Q> row, Rule<Q> rule, BiFunction<UserTable, Q, Message.Builder> read) {
         row.serves(
-                Rule.roleOr(KvRole.ADMIN, rule),
+                Rule.roleOr(Role.ADMIN, rule),
                 Route.USERS,
                 (request, guard) ->
                         control.readUsers()
@@ -222,7 +222,7 @@ final class AuthMethods {
     private <Q extends Message> void changes(
             ApiMethods.Row<Q> row, BiConsumer<UserEditor, Q> edit, Message reply) {
         row.serves(
-                Rule.role(KvRole.ADMIN),
+                Rule.role(Role.ADMIN),
                 Route.USERS,
                 (request, guard) ->
                         control.changeUsers(guard.requester(), users -> edit.accept(users, request))

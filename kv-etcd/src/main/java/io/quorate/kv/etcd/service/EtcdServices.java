@@ -2,6 +2,7 @@ package io.quorate.kv.etcd.service;
 
 import com.google.common.collect.Maps;
 import com.google.protobuf.Message;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.etcd.lock.Elections;
 import io.quorate.kv.etcd.lock.Locks;
 import io.quorate.kv.etcd.meter.Culprits;
@@ -34,7 +35,6 @@ import io.quorate.kv.etcd.v3.UnlockRequest;
 import io.quorate.kv.etcd.v3.WatchRequest;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.Refusal;
 import io.quorate.kv.protocol.access.Requester;
@@ -111,19 +111,19 @@ public final class EtcdServices implements Destination {
     private void addKeys(ApiMethods table, HealthRead reads) {
         table.add("KV/Range", RangeRequest.getDefaultInstance(), "kv/range")
                 .lists(
-                        Rule.roleOr(KvRole.READ, HealthRead::lack),
+                        Rule.roleOr(Role.READ, HealthRead::lack),
                         range -> range.getSerializable() ? Route.STALE_READ : Route.READ,
                         reads::range);
         table.add("KV/Put", PutRequest.getDefaultInstance(), "kv/put")
-                .lists(Rule.roleOr(KvRole.WRITE, KeyRules::put), put -> Route.WRITE, store::put);
+                .lists(Rule.roleOr(Role.WRITE, KeyRules::put), put -> Route.WRITE, store::put);
         table.add("KV/DeleteRange", DeleteRangeRequest.getDefaultInstance(), "kv/deleterange")
                 .lists(
-                        Rule.roleOr(KvRole.WRITE, KeyRules::delete),
+                        Rule.roleOr(Role.WRITE, KeyRules::delete),
                         deletion -> Route.WRITE,
                         audited::deleteRange);
         table.add("KV/Txn", TxnRequest.getDefaultInstance(), "kv/txn")
                 .lists(
-                        Rule.roleOr(KvRole.WRITE, KeyRules::txn),
+                        Rule.roleOr(Role.WRITE, KeyRules::txn),
                         EtcdServices::routeOf,
                         audited::txn);
         table.add("KV/Compact", CompactionRequest.getDefaultInstance(), "kv/compaction")

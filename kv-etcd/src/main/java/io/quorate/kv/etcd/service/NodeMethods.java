@@ -1,5 +1,6 @@
 package io.quorate.kv.etcd.service;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.etcd.store.EtcdException;
 import io.quorate.kv.etcd.store.EtcdStore;
 import io.quorate.kv.etcd.store.StoreHash;
@@ -19,7 +20,6 @@ import io.quorate.kv.etcd.v3.ResponseHeader;
 import io.quorate.kv.etcd.v3.StatusRequest;
 import io.quorate.kv.etcd.v3.StatusResponse;
 import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.kv.protocol.access.AuditEvent;
 import io.quorate.kv.protocol.access.Rights;
@@ -64,7 +64,7 @@ final class NodeMethods {
                                         members(guard.rights().isKnown())));
         table.add("Maintenance/Status", StatusRequest.getDefaultInstance(), "maintenance/status")
                 .serves(
-                        Rule.role(KvRole.MONITOR),
+                        Rule.role(Role.MONITOR),
                         Route.STATUS,
                         (request, guard) -> CompletableFuture.completedFuture(status()));
         table.add("Maintenance/Alarm", AlarmRequest.getDefaultInstance(), "maintenance/alarm")
@@ -73,7 +73,7 @@ final class NodeMethods {
                         "Maintenance/Defragment",
                         DefragmentRequest.getDefaultInstance(),
                         "maintenance/defragment")
-                .serves(Rule.role(KvRole.WRITE), Route.STATUS, this::defragment);
+                .serves(Rule.role(Role.WRITE), Route.STATUS, this::defragment);
         table.add("Maintenance/Hash", HashRequest.getDefaultInstance(), "maintenance/hash")
                 .serves(
                         KeyRules::readAll,
@@ -89,7 +89,7 @@ final class NodeMethods {
 
     private static Optional<Lack> lackForAlarms(Rights rights, AlarmRequest request) {
         return Lack.ofMethodUnless(
-                request.getAction() == AlarmRequest.AlarmAction.GET || rights.has(KvRole.READ));
+                request.getAction() == AlarmRequest.AlarmAction.GET || rights.has(Role.READ));
     }
 
     private CompletableFuture<DefragmentResponse> defragment(

@@ -1,6 +1,6 @@
 package io.quorate.kv.etcd.service;
 
-import io.quorate.kv.protocol.KvRole;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.protocol.access.Rights;
 import java.util.Optional;
 
@@ -11,12 +11,12 @@ interface Rule<Q> {
     /** Empty if the request is allowed. */
     Optional<Lack> lack(Rights rights, Q request);
 
-    static <Q> Rule<Q> role(KvRole needed) {
+    static <Q> Rule<Q> role(Role needed) {
         return (rights, request) -> Lack.ofMethodUnless(rights.has(needed));
     }
 
     /** Spares the users of a role the look at their keys. */
-    static <Q> Rule<Q> roleOr(KvRole sufficient, Rule<Q> other) {
+    static <Q> Rule<Q> roleOr(Role sufficient, Rule<Q> other) {
         return (rights, request) ->
                 rights.has(sufficient) ? Optional.empty() : other.lack(rights, request);
     }

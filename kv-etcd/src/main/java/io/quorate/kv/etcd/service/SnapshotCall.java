@@ -2,6 +2,7 @@ package io.quorate.kv.etcd.service;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.etcd.snapshot.SnapshotExport;
 import io.quorate.kv.etcd.store.EtcdException;
@@ -9,7 +10,6 @@ import io.quorate.kv.etcd.v3.SnapshotResponse;
 import io.quorate.kv.program.PinnedPrograms;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.access.AuditEvent;
@@ -38,7 +38,7 @@ final class SnapshotCall extends LongCall {
 
     @Override
     public void onRequest(Message request) {
-        admit(Rule.role(KvRole.ADMIN), request, true, this::start);
+        admit(Rule.role(Role.ADMIN), request, true, this::start);
     }
 
     private void start() {

@@ -2,6 +2,7 @@ package io.quorate.kv.etcd.service;
 
 import com.google.protobuf.Message;
 import io.quorate.admin.v1.Grant.Space;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.etcd.program.KeySpan;
 import io.quorate.kv.etcd.store.EtcdStore;
 import io.quorate.kv.etcd.store.ReplySpace;
@@ -10,7 +11,6 @@ import io.quorate.kv.etcd.store.WatchSink;
 import io.quorate.kv.etcd.store.WatchStream;
 import io.quorate.kv.etcd.v3.WatchRequest;
 import io.quorate.kv.etcd.v3.WatchResponse;
-import io.quorate.kv.protocol.KvRole;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ final class WatchCall extends LongCall implements WatchSink {
             Call call, CallGuard guard, LongCalls calls, EtcdStore store, ReplySpace spool) {
         WatchCall watch = new WatchCall(call, guard, calls, store, spool);
         watch.admit(
-                Rule.role(KvRole.MONITOR), WatchRequest.getDefaultInstance(), false, watch::start);
+                Rule.role(Role.MONITOR), WatchRequest.getDefaultInstance(), false, watch::start);
         return watch;
     }
 

@@ -3,6 +3,7 @@ package io.quorate.kv.etcd.store;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
@@ -13,7 +14,6 @@ import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
@@ -206,7 +206,7 @@ final class ServedNode implements KvNode, AccessControl.Source, RequestMeter.Sou
     }
 
     @Override
-    public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
+    public Optional<KvFailure> refusal(KvCaller caller, Role needed, String what) {
         throw new UnsupportedOperationException();
     }
 

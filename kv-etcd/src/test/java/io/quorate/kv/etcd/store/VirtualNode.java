@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvException;
 import io.quorate.kv.KvLimits;
@@ -28,7 +29,6 @@ import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
@@ -357,7 +357,7 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
     }
 
     @Override
-    public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
+    public Optional<KvFailure> refusal(KvCaller caller, Role needed, String what) {
         return Optional.empty();
     }
 

@@ -2,7 +2,7 @@ package io.quorate.kv.protocol.access;
 
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
-import io.quorate.kv.protocol.KvRole;
+import io.quorate.admin.wire.Role;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,7 +33,7 @@ public final class Operators {
         }
         return users.stream()
                 .filter(user -> !user.getDisabled())
-                .filter(user -> includes(user) && Rights.of(user, List.of()).has(KvRole.ADMIN))
+                .filter(user -> includes(user) && Rights.of(user, List.of()).has(Role.ADMIN))
                 .toList();
     }
 }

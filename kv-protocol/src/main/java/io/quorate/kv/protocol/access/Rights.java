@@ -4,11 +4,11 @@ import io.quorate.admin.v1.Grant;
 import io.quorate.admin.v1.Grant.Space;
 import io.quorate.admin.v1.RedisLimits;
 import io.quorate.admin.v1.StoredUser;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.program.KeyRanges;
 import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvRole;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class Rights {
     private record Area(Space space, String columnFamily, boolean isForWriting) {}
 
     private final String user;
-    private final Optional<KvRole> role;
+    private final Optional<Role> role;
     private final Optional<KvFailure> refusal;
     private final StoredUser stored;
     private final Map<Area, KeyRanges> granted;
@@ -34,7 +34,7 @@ public final class Rights {
 
     private Rights(
             String user,
-            Optional<KvRole> role,
+            Optional<Role> role,
             Optional<KvFailure> refusal,
             StoredUser stored,
             Map<Area, KeyRanges> granted,
@@ -48,7 +48,7 @@ public final class Rights {
     }
 
     /** The rights of a user who has a role and nothing else. */
-    public static Rights ofRole(String user, KvRole role) {
+    public static Rights ofRole(String user, Role role) {
         return new Rights(
                 user,
                 Optional.of(role),
@@ -71,14 +71,14 @@ public final class Rights {
 
     /** The rights of a stored user, whose policies have these grants. */
     public static Rights of(StoredUser user, List<Grant> ofPolicies) {
-        Optional<KvRole> given =
+        Optional<Role> given =
                 user.getPoliciesList().contains(ROOT_POLICY)
-                        ? Optional.of(KvRole.ADMIN)
+                        ? Optional.of(Role.ADMIN)
                         : roleNamed(user.getRole());
         Rights rights =
                 new Rights(
                         user.getName(),
-                        Optional.of(given.orElse(KvRole.MONITOR)),
+                        Optional.of(given.orElse(Role.MONITOR)),
                         Optional.empty(),
                         user,
                         new HashMap<>(),
@@ -92,8 +92,8 @@ public final class Rights {
         return rights;
     }
 
-    private static boolean operates(KvRole role) {
-        return role == KvRole.MONITOR || role.includes(KvRole.NODE);
+    private static boolean operates(Role role) {
+        return role == Role.MONITOR || role.includes(Role.NODE);
     }
 
     /** The same rights for a user who is no operator, whatever its role. */
@@ -123,8 +123,8 @@ public final class Rights {
         return isOperator;
     }
 
-    public static Optional<KvRole> roleNamed(String word) {
-        return Stream.of(KvRole.values()).filter(role -> role.word().equals(word)).findFirst();
+    public static Optional<Role> roleNamed(String word) {
+        return Stream.of(Role.values()).filter(role -> role.word().equals(word)).findFirst();
     }
 
     private static void add(Grant grant, Map<Area, List<KeyRanges>> parts) {
@@ -152,19 +152,19 @@ public final class Rights {
         return user;
     }
 
-    /** Every known user has at least {@link KvRole#MONITOR}. */
-    public Optional<KvRole> role() {
+    /** Every known user has at least {@link Role#MONITOR}. */
+    public Optional<Role> role() {
         return role;
     }
 
     /** Whether the user has a role, and so its rights for all keys. */
-    public boolean has(KvRole needed) {
+    public boolean has(Role needed) {
         return role.isPresent() && role.get().includes(needed);
     }
 
     /** Whether the user may flush or drop as a whole what it may write. */
     public boolean mayDestroy() {
-        return has(KvRole.WRITE) || stored.getMayDestroy();
+        return has(Role.WRITE) || stored.getMayDestroy();
     }
 
     /** The keys that the user may read in a space without column families. */
@@ -177,11 +177,11 @@ public final class Rights {
     }
 
     public KeyRanges readable(Space space, String columnFamily) {
-        return has(KvRole.READ) ? KeyRanges.ALL : granted(space, columnFamily, false);
+        return has(Role.READ) ? KeyRanges.ALL : granted(space, columnFamily, false);
     }
 
     public KeyRanges writable(Space space, String columnFamily) {
-        return has(KvRole.WRITE) ? KeyRanges.ALL : granted(space, columnFamily, true);
+        return has(Role.WRITE) ? KeyRanges.ALL : granted(space, columnFamily, true);
     }
 
     private KeyRanges granted(Space space, String columnFamily, boolean isForWriting) {
@@ -193,11 +193,11 @@ public final class Rights {
 
     /** Whether the user may read any key of a space. */
     public boolean mayReadSome(Space space) {
-        return has(KvRole.READ) || isGranted(space, false);
+        return has(Role.READ) || isGranted(space, false);
     }
 
     public boolean mayWriteSome(Space space) {
-        return has(KvRole.WRITE) || isGranted(space, true);
+        return has(Role.WRITE) || isGranted(space, true);
     }
 
     private boolean isGranted(Space space, boolean isForWriting) {
@@ -225,7 +225,7 @@ public final class Rights {
     }
 
     /** The refusal of an action that needs a role; empty if the user has it. */
-    public Optional<KvFailure> lacking(KvRole needed, String what) {
+    public Optional<KvFailure> lacking(Role needed, String what) {
         if (role.isEmpty() || has(needed)) {
             return refusal;
         }

@@ -1,12 +1,12 @@
 package io.quorate.kv.protocol.access;
 
 import io.quorate.admin.v1.UserTable;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvToken;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 /** The access control of a node that offers only {@link KvNode#refusal}, and stores no users. */
 final class RolesOnly implements AccessControl {
 
-    private static final List<KvRole> STRONGEST_FIRST =
-            List.of(KvRole.ADMIN, KvRole.NODE, KvRole.WRITE, KvRole.READ, KvRole.MONITOR);
+    private static final List<Role> STRONGEST_FIRST =
+            List.of(Role.ADMIN, Role.NODE, Role.WRITE, Role.READ, Role.MONITOR);
 
     private final KvNode node;
     private final AtomicLong generation = new AtomicLong();
@@ -31,7 +31,7 @@ final class RolesOnly implements AccessControl {
     @Override
     public Rights identify(KvCaller caller) {
         Optional<KvFailure> refusal = Optional.empty();
-        for (KvRole role : STRONGEST_FIRST) {
+        for (Role role : STRONGEST_FIRST) {
             refusal = node.refusal(caller, role, "this call");
             if (refusal.isEmpty()) {
                 return Rights.ofRole(DEFAULT_USER, role);

@@ -3,7 +3,7 @@ package io.quorate.kv.protocol.access;
 import io.quorate.admin.v1.Policy;
 import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
-import io.quorate.kv.protocol.KvRole;
+import io.quorate.admin.wire.Role;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,7 +30,7 @@ public final class UserEditor {
     public static StoredUser.Builder newDefaultUser() {
         return newUser(AccessControl.DEFAULT_USER)
                 .setAnyPassword(true)
-                .setRole(KvRole.ADMIN.word());
+                .setRole(Role.ADMIN.word());
     }
 
     /** The table before any change. */

@@ -4,8 +4,8 @@ import io.quorate.admin.v1.Grant;
 import io.quorate.admin.v1.Grant.Space;
 import io.quorate.admin.v1.RedisLimits;
 import io.quorate.admin.v1.StoredUser;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.access.Grants;
 import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.resp.program.data.Databases;
@@ -44,14 +44,14 @@ public final class AclRights {
 
     AclRights(StoredUser user, List<Grant> ofPolicies) {
         this.original = user;
-        this.wasAdmin = user.getRole().equals(KvRole.ADMIN.word());
+        this.wasAdmin = user.getRole().equals(Role.ADMIN.word());
         Rights rights = Rights.of(user, ofPolicies);
         ofPolicies.stream().filter(AclRights::isOfRedis).forEach(inherited::add);
-        if (rights.has(KvRole.READ)) {
+        if (rights.has(Role.READ)) {
             boolean isOwn = wasAdmin && !user.getPoliciesList().contains(Rights.ROOT_POLICY);
             for (Space space : List.of(Space.REDIS, Space.CHANNELS)) {
                 Grant.Builder all = Grants.ofPrefix(space, Bytes.EMPTY).setRead(true);
-                (isOwn ? own : inherited).add(all.setWrite(rights.has(KvRole.WRITE)).build());
+                (isOwn ? own : inherited).add(all.setWrite(rights.has(Role.WRITE)).build());
             }
         }
         if (!wasAdmin) {
@@ -63,7 +63,7 @@ public final class AclRights {
                         .orElse(CommandRules.ALL);
         this.databases =
                 rights.redisLimits().map(Privileges::databasesOf).orElse(Permit.ALL_DATABASES);
-        if (!rights.has(KvRole.ADMIN) && (!user.hasRedisLimits() || makesAdmin())) {
+        if (!rights.has(Role.ADMIN) && (!user.hasRedisLimits() || makesAdmin())) {
             commands = commands.then("-" + SET_USER);
         }
         if (!rights.mayDestroy() && (!user.hasRedisLimits() || makesDestroyer())) {
@@ -209,7 +209,7 @@ public final class AclRights {
         boolean isAdmin = makesAdmin() && !isRoot;
         List<Grant> others =
                 original.getGrantsList().stream().filter(grant -> !isOfRedis(grant)).toList();
-        user.setRole(isAdmin ? KvRole.ADMIN.word() : wasAdmin ? "" : original.getRole());
+        user.setRole(isAdmin ? Role.ADMIN.word() : wasAdmin ? "" : original.getRole());
         if ((isAdmin || wasAdmin) && !isRoot) {
             user.setConfined(isAdmin && !isLastOperator && !makesOperator());
         }

@@ -2,8 +2,8 @@ package io.quorate.kv.resp.acl;
 
 import io.quorate.admin.v1.Grant.Space;
 import io.quorate.admin.v1.RedisLimits;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.access.Rights;
 import io.quorate.kv.resp.program.PermitFormat;
 import io.quorate.kv.resp.program.RespProgram;
@@ -116,7 +116,7 @@ public final class Privileges {
     }
 
     public boolean isAdmin() {
-        return rights.has(KvRole.ADMIN);
+        return rights.has(Role.ADMIN);
     }
 
     /** Whether the user has any right to any key or channel. */

@@ -3,8 +3,8 @@ package io.quorate.kv.resp.command;
 import static io.quorate.kv.resp.command.LocalCommand.admin;
 import static io.quorate.kv.resp.command.LocalCommand.local;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.UserEditor;
 import io.quorate.kv.protocol.access.UserRules;
@@ -144,7 +144,7 @@ final class AclCommands {
                 () -> {
                     // The requests before it may have waited for long.
                     client.identity().recheck();
-                    Authorization.require(client, KvRole.ADMIN, command);
+                    Authorization.require(client, Role.ADMIN, command);
                     return client.server()
                             .access()
                             .changeUsers(client.requester(client.privileges()), edit);

@@ -1,9 +1,9 @@
 package io.quorate.kv.resp.command;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.resp.acl.Privileges;
 import io.quorate.kv.resp.program.data.Denial;
 import io.quorate.kv.resp.program.data.Permit;
@@ -43,7 +43,7 @@ final class Authorization {
     }
 
     /** Throws unless a client has a role. */
-    static void require(Client client, KvRole role, String command) {
+    static void require(Client client, Role role, String command) {
         Optional<KvFailure> refusal = client.privileges().rights().lacking(role, command);
         if (refusal.isPresent()) {
             client.audit().onDenial(Denial.ofCommand(command), "");

@@ -1,6 +1,6 @@
 package io.quorate.kv.resp.command;
 
-import io.quorate.kv.protocol.KvRole;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.blocking.BlockingRequest;
 import io.quorate.kv.resp.program.data.Access;
@@ -23,7 +23,7 @@ record BlockingCommand(ClientCommand.Replicated data) implements ClientCommand.Q
     }
 
     @Override
-    public Optional<KvRole> role() {
+    public Optional<Role> role() {
         return data.role();
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.kv.resp.command;
 
-import io.quorate.kv.protocol.KvRole;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.data.Access;
 import io.quorate.kv.resp.program.wire.Command;
@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 /** A command as the front end sees it. */
 interface ClientCommand extends Command {
 
-    Optional<KvRole> ANYBODY = Optional.empty();
-    Optional<KvRole> KNOWN = Optional.of(KvRole.MONITOR);
-    Optional<KvRole> READER = Optional.of(KvRole.READ);
-    Optional<KvRole> WRITER = Optional.of(KvRole.WRITE);
-    Optional<KvRole> ADMIN = Optional.of(KvRole.ADMIN);
+    Optional<Role> ANYBODY = Optional.empty();
+    Optional<Role> KNOWN = Optional.of(Role.MONITOR);
+    Optional<Role> READER = Optional.of(Role.READ);
+    Optional<Role> WRITER = Optional.of(Role.WRITE);
+    Optional<Role> ADMIN = Optional.of(Role.ADMIN);
 
     /** The role that it needs. For {@code read} and {@code write}, a grant is enough. */
-    Optional<KvRole> role();
+    Optional<Role> role();
 
     /** How it accesses keys or channels in the program; null if it does not. */
     default @Nullable Access access() {
@@ -53,7 +53,7 @@ interface ClientCommand extends Command {
 
     /** A command that controls a transaction or the connection, and so is never queued. */
     record Control(
-            String name, int arity, Optional<KvRole> role, BiFunction<Client, Request, Job> action)
+            String name, int arity, Optional<Role> role, BiFunction<Client, Request, Job> action)
             implements ClientCommand {
 
         @Override
@@ -69,7 +69,7 @@ interface ClientCommand extends Command {
     record Replicated(String name, int arity, Access access, int version) implements Queueable {
 
         @Override
-        public Optional<KvRole> role() {
+        public Optional<Role> role() {
             return access == Access.WRITE ? WRITER : READER;
         }
 

@@ -1,7 +1,7 @@
 package io.quorate.kv.resp.command;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.data.Access;
 import io.quorate.kv.resp.program.data.Databases;
@@ -49,7 +49,7 @@ final class ConfigCommands {
      * CONFIG SET. It needs the role {@code admin}, except for key-space events, which applications
      * turn on when they start. Since those are on for all, that needs the right to write all keys.
      */
-    private record SetCommand(String name, int arity, Optional<KvRole> role)
+    private record SetCommand(String name, int arity, Optional<Role> role)
             implements ClientCommand.Queueable {
 
         @Override
@@ -63,7 +63,7 @@ final class ConfigCommands {
      * each setting has its initial value. A node without a leader omits the stored settings from
      * {@code CONFIG GET *}, so that monitoring tools do not have to wait.
      */
-    private record GetCommand(String name, int arity, Optional<KvRole> role)
+    private record GetCommand(String name, int arity, Optional<Role> role)
             implements ClientCommand.Queueable {
 
         @Override
@@ -170,7 +170,7 @@ final class ConfigCommands {
             Optional<Setting> setting = Setting.named(name);
             if (!setting.equals(Optional.of(Setting.keyspaceEvents()))
                     || !client.privileges().mayWriteAll()) {
-                Authorization.require(client, KvRole.ADMIN, "config|set");
+                Authorization.require(client, Role.ADMIN, "config|set");
             }
             if (setting.isPresent()) {
                 setting.get().normalize(request.text(i + 1));

@@ -1,7 +1,7 @@
 package io.quorate.kv.resp.command;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.data.Access;
 import io.quorate.kv.resp.program.pubsub.SubscriptionKind;
@@ -39,7 +39,7 @@ final class InfoCommand implements ClientCommand.Queueable {
     }
 
     @Override
-    public Optional<KvRole> role() {
+    public Optional<Role> role() {
         return KNOWN;
     }
 

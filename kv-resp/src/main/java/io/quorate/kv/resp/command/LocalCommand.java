@@ -1,14 +1,14 @@
 package io.quorate.kv.resp.command;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.resp.program.wire.Reply;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
 import java.util.Optional;
 
 /** A command that this node answers by itself, without the program. */
-record LocalCommand(String name, int arity, Optional<KvRole> role, Handler handler)
+record LocalCommand(String name, int arity, Optional<Role> role, Handler handler)
         implements ClientCommand.Queueable {
 
     interface Handler {

@@ -1,7 +1,7 @@
 package io.quorate.kv.resp.command;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.kv.resp.batch.Job;
@@ -33,7 +33,7 @@ final class PingCommand implements ClientCommand.Queueable {
     }
 
     @Override
-    public Optional<KvRole> role() {
+    public Optional<Role> role() {
         return KNOWN;
     }
 

@@ -5,8 +5,8 @@ import static io.quorate.kv.resp.program.pubsub.SubscriptionKind.CHANNEL;
 import static io.quorate.kv.resp.program.pubsub.SubscriptionKind.PATTERN;
 import static io.quorate.kv.resp.program.pubsub.SubscriptionKind.SHARD_CHANNEL;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.resp.acl.Privileges;
 import io.quorate.kv.resp.batch.Job;
 import io.quorate.kv.resp.program.data.Access;
@@ -59,7 +59,7 @@ final class PubSubCommands {
         }
 
         @Override
-        public Optional<KvRole> role() {
+        public Optional<Role> role() {
             return KNOWN;
         }
 
@@ -83,7 +83,7 @@ final class PubSubCommands {
         }
 
         @Override
-        public Optional<KvRole> role() {
+        public Optional<Role> role() {
             return WRITER;
         }
 
@@ -133,7 +133,7 @@ final class PubSubCommands {
         }
 
         @Override
-        public Optional<KvRole> role() {
+        public Optional<Role> role() {
             return READER;
         }
 

@@ -4,6 +4,7 @@ import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.etcd.service.EtcdMethod;
 import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.etcd.store.ReplySpool;
@@ -15,7 +16,6 @@ import io.quorate.kv.fake.StubNode;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import java.util.Optional;
@@ -83,7 +83,7 @@ class ServedNamespaceRaceTest {
         }
 
         @Override
-        public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
+        public Optional<KvFailure> refusal(KvCaller caller, Role needed, String what) {
             return Optional.empty();
         }
     }

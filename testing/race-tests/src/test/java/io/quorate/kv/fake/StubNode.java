@@ -1,10 +1,10 @@
 package io.quorate.kv.fake;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.v1.StatusReply;
 import java.util.Optional;
@@ -19,7 +19,7 @@ public class StubNode implements KvNode {
     }
 
     @Override
-    public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
+    public Optional<KvFailure> refusal(KvCaller caller, Role needed, String what) {
         throw new UnsupportedOperationException();
     }
 

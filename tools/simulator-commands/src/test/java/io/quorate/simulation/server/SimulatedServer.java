@@ -1,6 +1,7 @@
 package io.quorate.simulation.server;
 
 import io.quorate.admin.access.AdminAccess;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusEngine;
@@ -23,7 +24,6 @@ import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.MemberStatus;
@@ -234,7 +234,7 @@ public final class SimulatedServer implements KvNode {
     }
 
     @Override
-    public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
+    public Optional<KvFailure> refusal(KvCaller caller, Role needed, String what) {
         return Optional.empty();
     }
 

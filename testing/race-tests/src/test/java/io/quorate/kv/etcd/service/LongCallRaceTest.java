@@ -5,6 +5,7 @@ import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
 import com.google.protobuf.Message;
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.etcd.store.Sender;
 import io.quorate.kv.etcd.v3.LeaseKeepAliveRequest;
 import io.quorate.kv.etcd.v3.LeaseKeepAliveResponse;
@@ -17,7 +18,6 @@ import io.quorate.kv.fake.StubEtcdStore;
 import io.quorate.kv.fake.StubNode;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import java.util.ArrayList;
@@ -153,7 +153,7 @@ class LongCallRaceTest {
                         new StubNode() {
                             @Override
                             public Optional<KvFailure> refusal(
-                                    KvCaller caller, KvRole needed, String what) {
+                                    KvCaller caller, Role needed, String what) {
                                 return Optional.empty();
                             }
                         }));

@@ -4,6 +4,7 @@ import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.etcd.lock.Elections;
 import io.quorate.kv.etcd.store.SpooledReply;
 import io.quorate.kv.etcd.store.WatchSink;
@@ -19,7 +20,6 @@ import io.quorate.kv.fake.StubEtcdStore;
 import io.quorate.kv.fake.StubNode;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import java.util.Optional;
@@ -107,7 +107,7 @@ class ObserveCallRaceTest {
 
     private static final class OpenNode extends StubNode {
         @Override
-        public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
+        public Optional<KvFailure> refusal(KvCaller caller, Role needed, String what) {
             return Optional.empty();
         }
     }

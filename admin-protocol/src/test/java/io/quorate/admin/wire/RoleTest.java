@@ -1,4 +1,4 @@
-package io.quorate.kv.protocol;
+package io.quorate.admin.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import java.util.Arrays;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class KvRoleTest {
+class RoleTest {
 
     @ParameterizedTest
     @CsvSource({
@@ -16,9 +16,9 @@ class KvRoleTest {
         "NODE, node, monitor read write node",
         "ADMIN, admin, monitor read write node admin"
     })
-    void aRoleIncludesExactlyTheWeakerOnes(KvRole role, String word, String included) {
+    void aRoleIncludesExactlyTheWeakerOnes(Role role, String word, String included) {
         assertThat(role.word()).isEqualTo(word);
-        assertThat(Arrays.stream(KvRole.values()).filter(role::includes).map(KvRole::word))
+        assertThat(Arrays.stream(Role.values()).filter(role::includes).map(Role::word))
                 .containsExactlyInAnyOrder(included.split(" "));
     }
 }
