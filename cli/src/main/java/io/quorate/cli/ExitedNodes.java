@@ -16,8 +16,8 @@ import java.util.function.Function;
 
 /**
  * Finds the nodes that {@code quorate up} has started and that no longer serve. Usually their
- * process has exited. With an older build of Quorate, however, the process keeps running after the
- * node in it has stopped.
+ * process has exited. But the process of a node that waits for a missing program keeps running, and
+ * that of a failed node answers until it has closed.
  */
 final class ExitedNodes {
 

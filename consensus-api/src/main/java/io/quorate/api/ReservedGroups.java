@@ -11,15 +11,6 @@ public final class ReservedGroups {
     /** The replicated state of the key-value server. */
     public static final int SERVER_STATE = 0;
 
-    /** Unused. Servers up to 0.4.0 may send their client addresses in it. */
-    public static final int LEGACY_ADDRESSES = 1;
-
-    /** Unused. Servers up to 0.4.0 may send their clock readings in it. */
-    public static final int LEGACY_CLOCKS = 2;
-
-    /** Unused. Servers up to 0.4.0 may send the lists of their programs in it. */
-    public static final int LEGACY_PROGRAMS = 8;
-
     /** The periodic message in which a server describes itself to its peers. */
     public static final int NODE_INFO = 9;
 

@@ -61,15 +61,8 @@ final class ClusterDigestCommand extends ClusterCommand {
 
     private static long count(StatusReply reply, String verdict) {
         return reply.getMemberDigestsList().stream()
-                .filter(member -> verdictOf(member).equals(verdict))
+                .filter(member -> member.getVerdict().equals(verdict))
                 .count();
-    }
-
-    /** Release 0.4.0 calls a member equal, with a remark, if only its counts of bytes match. */
-    private static String verdictOf(MemberDigest member) {
-        return member.getVerdict().equals(EQUAL) && !member.getDetail().isEmpty()
-                ? NOT_COMPARED
-                : member.getVerdict();
     }
 
     private int reportOfApplication(StatusReply reply, NodeReplies nodes) {
@@ -96,7 +89,7 @@ final class ClusterDigestCommand extends ClusterCommand {
             table.row(
                     member.getNode(),
                     isGiven ? reply.getDigestPosition() : "-",
-                    verdictOf(member),
+                    member.getVerdict(),
                     isGiven ? shown(hex(member.getDigest())) : "-");
         }
         table.print(out());
@@ -196,7 +189,7 @@ final class ClusterDigestCommand extends ClusterCommand {
                 .put("node", member.getNode())
                 .put("position", reply.getDigestPosition())
                 .put("digest", hex(member.getDigest()))
-                .put("verdict", verdictOf(member))
+                .put("verdict", member.getVerdict())
                 .put("detail", member.getDetail());
     }
 

@@ -135,7 +135,7 @@ public final class TopCommand extends JsonCommand {
             throw failure.code().equals(KvErrorCode.UNIMPLEMENTED)
                     ? new KvClientException(
                             failure.code(),
-                            "this needs a key-value server of release 0.4.0 or later; name one with --endpoints")
+                            "this needs a key-value server; name one with --endpoints")
                     : failure;
         }
     }

@@ -11,7 +11,6 @@ import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.client.KvClient;
-import io.quorate.kv.client.KvClientException;
 import io.quorate.kv.client.KvScan;
 import io.quorate.kv.program.DeadlineQueries;
 import io.quorate.runtime.backup.StagedFile;
@@ -25,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -101,10 +99,10 @@ final class ExportCommand extends KvSubcommand {
                 kv.chosenFamily()
                         .map(List::of)
                         .orElseGet(() -> client.columnFamilies(ReadMode.LINEARIZABLE).join());
-        ExportDeadlines deadlines =
-                checkPrograms(client)
-                        ? ExportDeadlines.read(client, families, kv.bytes(prefix), at)
-                        : ExportDeadlines.none(client, at);
+        if (kv.chosenFamily().isEmpty()) {
+            warnOfPrograms(client);
+        }
+        ExportDeadlines deadlines = ExportDeadlines.read(client, families, kv.bytes(prefix), at);
         for (String family : families) {
             long before = count;
             write(client, family, deadlines, out, progress);
@@ -154,30 +152,13 @@ final class ExportCommand extends KvSubcommand {
 
     /**
      * Adds a warning for each program (a function that every replica runs) whose tables the export
-     * omits. Returns whether the node can list the expiry times of keys.
+     * omits.
      */
-    private boolean checkPrograms(KvClient client) {
-        if (client.status(false).join().getProgramsCount() == 0) {
-            // The node runs a build that supports neither programs nor key expiry.
-            return false;
-        }
-        String advice = "; 'quorate cluster backup' saves everything";
-        try {
-            Bytes names =
-                    client.query(DeadlineQueries.programsWithTables(), ReadMode.LINEARIZABLE)
-                            .join();
-            if (kv.chosenFamily().isEmpty()) {
-                names.toUtf8().lines().forEach(name -> warnings.add(leftOut(name) + advice));
-            }
-            return true;
-        } catch (CompletionException e) {
-            if (!(e.getCause() instanceof KvClientException refusal && refusal.isInvalid())) {
-                throw e;
-            }
-            warnings.add(
-                    "deadlines and the tables of programs are left out, if there are any: the node runs an older build, which cannot list them"
-                            + advice);
-            return false;
+    private void warnOfPrograms(KvClient client) {
+        Bytes names =
+                client.query(DeadlineQueries.programsWithTables(), ReadMode.LINEARIZABLE).join();
+        for (String name : names.toUtf8().lines().toList()) {
+            warnings.add(leftOut(name) + "; 'quorate cluster backup' saves everything");
         }
     }
 

@@ -44,13 +44,6 @@ final class ExportDeadlines {
         this.client = client;
     }
 
-    /** Creates an instance without deadlines, for an export from a node that cannot list them. */
-    static ExportDeadlines none(KvClient client, OptionalLong at) {
-        ExportDeadlines none = new ExportDeadlines(client);
-        none.version = at.orElseGet(() -> client.readVersion(ReadMode.LINEARIZABLE).join());
-        return none;
-    }
-
     /**
      * Reads the deadlines of the keys with a prefix.
      *
@@ -58,7 +51,8 @@ final class ExportDeadlines {
      */
     static ExportDeadlines read(
             KvClient client, List<String> families, Bytes prefix, OptionalLong at) {
-        ExportDeadlines read = none(client, at);
+        ExportDeadlines read = new ExportDeadlines(client);
+        read.version = at.orElseGet(() -> client.readVersion(ReadMode.LINEARIZABLE).join());
         families.forEach(family -> read.list(family, prefix));
         long since = read.version;
         Page page;

@@ -145,9 +145,7 @@ public final class ClusterFolder {
 
     /** Why the last process of a node exited; empty if it gave no reason, as when it was killed. */
     public Optional<String> exitReason(NodeId node) throws IOException {
-        return Files.exists(exitFile(node))
-                ? ExitReason.read(exitFile(node))
-                : ServerOutput.reasonOfOlderBuild(log(node));
+        return Files.exists(exitFile(node)) ? ExitReason.read(exitFile(node)) : Optional.empty();
     }
 
     private Path exitFile(NodeId node) {

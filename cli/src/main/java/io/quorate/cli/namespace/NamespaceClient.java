@@ -88,7 +88,7 @@ public final class NamespaceClient implements AutoCloseable {
             if (e.code().equals(KvErrorCode.UNIMPLEMENTED)) {
                 throw new KvClientException(
                         e.code(),
-                        "only a cluster of key-value servers of 0.4.0 or later has namespaces, and no standalone node ("
+                        "only a cluster of key-value servers has namespaces, and no standalone node ("
                                 + e.getMessage()
                                 + ")");
             }

@@ -11,8 +11,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ServerOutputTest {
 
-    private static final String STARTED = "node 2 of cluster c serves clients at localhost:1\n";
-
     @TempDir Path directory;
 
     private Path output(String text) throws IOException {
@@ -20,30 +18,10 @@ class ServerOutputTest {
     }
 
     @Test
-    void reasonIsThatOfTheLastServer() throws IOException {
-        String stopped = "quorate: node 2 has stopped, start it again: storage failed: disk\n";
-        assertThat(
-                        ServerOutput.reasonOfOlderBuild(
-                                output(STARTED + stopped + "12:00 INFO node 2 has stopped\n")))
-                .contains("storage failed: disk");
-        assertThat(
-                        ServerOutput.reasonOfOlderBuild(
-                                output(STARTED + stopped + STARTED + "12:01 INFO killed\n")))
-                .isEmpty();
-        assertThat(
-                        ServerOutput.reasonOfOlderBuild(
-                                output(STARTED + "quorate: corrupt: 1.wal at offset 0\n")))
-                .contains("corrupt: 1.wal at offset 0");
-        assertThat(ServerOutput.reasonOfOlderBuild(directory.resolve("none"))).isEmpty();
-    }
-
-    @Test
-    void aRecordedReasonTakesPrecedenceOverTheLog() throws IOException {
+    void reasonOfAnExitIsTheRecordedOne() throws IOException {
         ClusterFolder folder = new ClusterFolder(directory);
         NodeId node = NodeId.of(2);
-        Files.createDirectories(directory.resolve("log"));
-        Files.writeString(folder.log(node), STARTED + "quorate: from the log\n");
-        assertThat(folder.exitReason(node)).contains("from the log");
+        assertThat(folder.exitReason(node)).as("never started").isEmpty();
 
         Path recorded = Files.createDirectories(directory.resolve("run")).resolve("node-2.exit");
         ExitReason.prepare(recorded);

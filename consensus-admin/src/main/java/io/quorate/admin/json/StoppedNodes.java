@@ -9,17 +9,12 @@ public final class StoppedNodes {
 
     private StoppedNodes() {}
 
-    /** Whether a node's replica has stopped. */
-    public static boolean include(StatusReply reply) {
-        return NodeHealth.of(reply).isStopped();
-    }
-
     /**
-     * Clears the role and the leader in the status of a stopped replica. Nodes of older versions
-     * keep reporting a role after they stop. Any other status is returned unchanged.
+     * Clears the role and the leader in the status of a stopped replica. A replica that waits for a
+     * program still reports those of its engine. Any other status is returned unchanged.
      */
     public static StatusReply withoutRole(StatusReply reply) {
-        return include(reply)
+        return NodeHealth.of(reply).isStopped()
                 ? reply.toBuilder()
                         .setRole(NodeRole.NONE.word())
                         .setLeading(false)
