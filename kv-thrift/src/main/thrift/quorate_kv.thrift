@@ -622,19 +622,6 @@ struct SetFaultReply {
   1: i32 node
 }
 
-struct DigestsRequest {
-}
-
-struct PositionDigest {
-  1: i64 position
-  // SHA-256 of the state as a snapshot.
-  2: binary digest
-}
-
-struct DigestsReply {
-  1: list<PositionDigest> digests
-}
-
 struct StateRequest {
   // A learner that has lost its data, and requests a snapshot to join again from. Only the leader
   // serves this. 0 requests the node's present state.
@@ -799,9 +786,6 @@ service KvService {
       throws (1: ErrorDetail failure)
   // Injects a fault into the node that receives the call; refused unless its config allows that.
   SetFaultReply setFault(1: SetFaultRequest request, 2: i64 timeout_millis, 3: string auth_token)
-      throws (1: ErrorDetail failure)
-  // The latest digests of this node's state, with their positions; for other nodes.
-  DigestsReply digests(1: DigestsRequest request, 2: i64 timeout_millis, 3: string auth_token)
       throws (1: ErrorDetail failure)
   // Returns only the first chunk of the current state. Nodes that are rebuilt fetch all of it over
   // gRPC.

@@ -40,6 +40,10 @@ class ReleasedSchemasIT {
      */
     private record Field(String scope, int number, String declaration) {}
 
+    /** Messages that were removed together with the only call that had them. */
+    private static final Pattern REMOVED_MESSAGE =
+            Pattern.compile("quorate_kv\\.\\w+ (DigestsReply|PositionDigest)");
+
     @Test
     void fieldsKeepTheirNumbers() throws Exception {
         Set<Field> released = fieldsIn(Release.last().checkout());
@@ -51,6 +55,7 @@ class ReleasedSchemasIT {
                 .anyMatch(scope -> scope.startsWith("peer.thrift"));
         assertThat(
                         released.stream()
+                                .filter(field -> !REMOVED_MESSAGE.matcher(field.scope).matches())
                                 .filter(field ->
                                         !present.contains(field) && !isRemoved(field, present)))
                 .isEmpty();

@@ -13,9 +13,7 @@ public enum Role {
     READ,
     /** May write data. */
     WRITE,
-    /**
-     * May act as a node of the same cluster: forward calls, and fetch digests and complete states.
-     */
+    /** May act as a node of the same cluster: forward calls, and fetch complete states. */
     NODE,
     /** May make administrative calls. */
     ADMIN;

@@ -37,8 +37,6 @@ import io.quorate.admin.v1.UserTable;
 import io.quorate.admin.wire.Role;
 import io.quorate.kv.v1.ClusterHealthReply;
 import io.quorate.kv.v1.ClusterHealthRequest;
-import io.quorate.kv.v1.DigestsReply;
-import io.quorate.kv.v1.DigestsRequest;
 import io.quorate.kv.v1.GetReply;
 import io.quorate.kv.v1.GetRequest;
 import io.quorate.kv.v1.ListColumnFamiliesReply;
@@ -161,12 +159,6 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     Role.ADMIN,
                     SetFaultRequest.getDefaultInstance(),
                     SetFaultReply.getDefaultInstance());
-    public static final KvMethod<DigestsRequest, DigestsReply> DIGESTS =
-            call(
-                    "Digests",
-                    Role.NODE,
-                    DigestsRequest.getDefaultInstance(),
-                    DigestsReply.getDefaultInstance());
 
     /**
      * Streams a node's state in chunks. The stream cannot be resumed by another call, so a protocol
@@ -327,7 +319,6 @@ public final class KvMethod<Q extends Message, A extends Message> {
                     CLUSTER_HEALTH,
                     PING,
                     SET_FAULT,
-                    DIGESTS,
                     STATE,
                     QUERY,
                     TOP);

@@ -5,7 +5,6 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.KvDatabase;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.v1.DigestsReply;
 import io.quorate.kv.v1.PingReply;
 import io.quorate.kv.v1.SetFaultReply;
 import io.quorate.kv.v1.SetFaultRequest;
@@ -65,7 +64,6 @@ public final class NodeCalls {
                 KvMethod.CLUSTER_HEALTH, request -> report.clusterHealth(addresses::of));
         table.onCall(KvMethod.TOP, top::answer);
         table.onImmediateCall(KvMethod.SET_FAULT, this::setFault);
-        table.onImmediateCall(KvMethod.DIGESTS, request -> digests());
         table.onImmediateCall(
                 KvMethod.PING,
                 request -> PingReply.newBuilder().setPayload(request.getPayload()).build());
@@ -114,16 +112,6 @@ public final class NodeCalls {
     private SetFaultReply setFault(SetFaultRequest request) {
         database.setFault(CommandConversion.fault(request));
         return SetFaultReply.newBuilder().setNode(status.get().getNode()).build();
-    }
-
-    private DigestsReply digests() {
-        DigestsReply.Builder reply = DigestsReply.newBuilder();
-        digests.recent()
-                .forEach((position, digest) ->
-                        reply.addDigestsBuilder()
-                                .setPosition(position)
-                                .setDigest(ByteString.copyFrom(digest.asByteBuffer())));
-        return reply.build();
     }
 
     private static StatisticsReply statistics(KvStatistics stats) {

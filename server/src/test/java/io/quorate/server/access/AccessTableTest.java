@@ -69,7 +69,6 @@ class AccessTableTest {
                     Map.entry("Ping", Role.MONITOR),
                     Map.entry("Top", Role.MONITOR),
                     Map.entry("SetFault", Role.ADMIN),
-                    Map.entry("Digests", Role.NODE),
                     Map.entry("State", Role.NODE),
                     Map.entry("Members", Role.ADMIN),
                     Map.entry("ChangeMembers", Role.ADMIN),

@@ -32,7 +32,6 @@ import io.quorate.kv.protocol.access.Passwords;
 import io.quorate.kv.protocol.access.Requester;
 import io.quorate.kv.protocol.access.UserEditor;
 import io.quorate.kv.protocol.meter.RequestOutcome;
-import io.quorate.kv.v1.DigestsRequest;
 import io.quorate.kv.v1.GetRequest;
 import io.quorate.kv.v1.RangeReply;
 import io.quorate.kv.v1.RangeRequest;
@@ -334,7 +333,6 @@ class NamespaceRoutingTest {
                                                                         .getLeaderClientAddress()))
                                         .join()));
         call(relayed, KvMethod.TOP, TopRequest.getDefaultInstance());
-        call(relayed, KvMethod.DIGESTS, DigestsRequest.getDefaultInstance());
         call(relayed, KvMethod.GET_USERS, GetUsersRequest.getDefaultInstance());
         assertThat(
                         call(
