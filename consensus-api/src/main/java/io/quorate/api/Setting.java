@@ -54,7 +54,12 @@ public record Setting(
         PATH
     }
 
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,15})\\s*(ms|s|m|h|d)");
+    private static final Pattern DURATION =
+            Pattern.compile("(\\d{1,30}(?:\\.\\d{1,30})?)\\s*(?:[uµμ]s|(ms|s|m|min|h|d))");
+
+    /** The durations of settings, which every member must be able to read. */
+    private static final Pattern WHOLE_DURATION = Pattern.compile("\\d{1,15}\\s*(ms|s|m|h|d)");
+
     private static final Pattern SIZE = Pattern.compile("(\\d{1,18})\\s*(B|KiB|MiB|GiB)?");
 
     public Setting {
@@ -219,7 +224,10 @@ public record Setting(
         try {
             return switch (type) {
                 case NUMBER -> Optional.of(Long.parseLong(value));
-                case DURATION -> unit(DURATION.matcher(value));
+                case DURATION ->
+                        WHOLE_DURATION.matcher(value).matches()
+                                ? parseDuration(value).map(Duration::toMillis)
+                                : Optional.empty();
                 case SIZE -> unit(SIZE.matcher(value));
                 case BOOLEAN, FRACTION, CHOICE, TEXT, PATH ->
                         throw new IllegalStateException(key + " is no number");
@@ -227,6 +235,26 @@ public record Setting(
         } catch (ArithmeticException | NumberFormatException e) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Parses a number with a unit, such as {@code 250us} or {@code 1.5h}; empty if it is malformed.
+     * The result is capped at {@link Long#MAX_VALUE} milliseconds. Internal.
+     *
+     * @hidden
+     */
+    public static Optional<Duration> parseDuration(String text) {
+        Matcher parts = DURATION.matcher(text);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        long unitMicros = parts.group(2) == null ? 1 : factor(parts.group(2)) * 1_000;
+        BigDecimal millis =
+                new BigDecimal(parts.group(1))
+                        .multiply(BigDecimal.valueOf(unitMicros, 3))
+                        .min(BigDecimal.valueOf(Long.MAX_VALUE));
+        long nanos = millis.remainder(BigDecimal.ONE).movePointRight(6).longValue();
+        return Optional.of(Duration.ofMillis(millis.longValue()).plusNanos(nanos));
     }
 
     private static Optional<Long> unit(Matcher matcher) {
@@ -241,7 +269,7 @@ public record Setting(
         return switch (unit) {
             case "ms", "B" -> 1;
             case "s" -> 1_000;
-            case "m" -> 60_000;
+            case "m", "min" -> 60_000;
             case "h" -> 3_600_000;
             case "d" -> 86_400_000;
             case "KiB" -> 1L << 10;

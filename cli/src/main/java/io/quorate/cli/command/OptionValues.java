@@ -1,11 +1,11 @@
 package io.quorate.cli.command;
 
 import io.quorate.api.NodeId;
+import io.quorate.api.Setting;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,16 +15,6 @@ import org.jspecify.annotations.Nullable;
 public final class OptionValues {
 
     private static final double SECONDS_MAX = 86_400;
-    private static final Pattern TIME = Pattern.compile("(\\d+(?:\\.\\d+)?) ?([a-z]*)");
-    private static final Map<String, Integer> UNIT_MILLIS =
-            Map.ofEntries(
-                    Map.entry("ms", 1),
-                    Map.entry("", 1_000),
-                    Map.entry("s", 1_000),
-                    Map.entry("m", 60_000),
-                    Map.entry("min", 60_000),
-                    Map.entry("h", 3_600_000),
-                    Map.entry("d", 86_400_000));
 
     private static final Pattern SIZE = Pattern.compile("(\\d+(?:\\.\\d+)?) ?(?:([kmgt])(i)?)?b?");
     private static final int DAYS_MAX = 36_500;
@@ -50,13 +40,11 @@ public final class OptionValues {
      * @throws UsageException that names the option, unless it is a duration of at least 1 ms
      */
     public static Duration time(String option, String text) {
-        Matcher parts = TIME.matcher(text.strip().toLowerCase(Locale.ROOT));
+        String typed = text.strip().toLowerCase(Locale.ROOT);
         long millis =
-                parts.matches()
-                        ? Math.round(
-                                Double.parseDouble(parts.group(1))
-                                        * UNIT_MILLIS.getOrDefault(parts.group(2), 0))
-                        : 0;
+                Setting.parseDuration(typed.matches("[\\d.]+") ? typed + "s" : typed)
+                        .map(Duration::toMillis)
+                        .orElse(0L);
         if (millis < 1) {
             throw new UsageException(
                     option

@@ -1,5 +1,6 @@
 package io.quorate.cli.kv;
 
+import io.quorate.api.SavedText;
 import io.quorate.cli.command.ByteText;
 import io.quorate.cli.command.UsageException;
 import java.io.BufferedReader;
@@ -35,20 +36,10 @@ final class TextLines {
         PushbackInputStream all = new PushbackInputStream(in, 2);
         byte[] start = all.readNBytes(2);
         all.unread(start);
-        Charset encoding = start.length < 2 ? BYTES : encoding(start[0] & 0xFF, start[1] & 0xFF);
+        Charset detected = SavedText.encoding(start);
+        Charset encoding = detected.equals(StandardCharsets.UTF_8) ? BYTES : detected;
         return new TextLines(
                 new BufferedReader(new InputStreamReader(all, encoding.newDecoder())), encoding);
-    }
-
-    /**
-     * Detects the encoding from the first two bytes. UTF-16 starts with a byte order mark, or with
-     * an ASCII character of which one byte is 0.
-     */
-    private static Charset encoding(int first, int second) {
-        if (first == 0 || (first == 0xFE && second == 0xFF)) {
-            return StandardCharsets.UTF_16BE;
-        }
-        return second == 0 || (first == 0xFF && second == 0xFE) ? StandardCharsets.UTF_16LE : BYTES;
     }
 
     /**

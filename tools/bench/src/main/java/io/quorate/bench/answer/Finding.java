@@ -1,6 +1,6 @@
 package io.quorate.bench.answer;
 
-import io.quorate.bench.stats.Median;
+import com.google.common.math.Quantiles;
 import io.quorate.bench.stats.Ratio;
 import java.util.List;
 import java.util.Locale;
@@ -88,8 +88,8 @@ public record Finding(
                 left.name(),
                 right.name(),
                 aspect.unit,
-                Median.of(left.figures()),
-                Median.of(right.figures()),
+                Quantiles.median().compute(left.figures()),
+                Quantiles.median().compute(right.figures()),
                 ratio,
                 better == null ? null : better.name(),
                 difference);

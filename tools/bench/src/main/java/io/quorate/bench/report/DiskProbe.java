@@ -1,6 +1,6 @@
 package io.quorate.bench.report;
 
-import io.quorate.bench.stats.Median;
+import com.google.common.math.Quantiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -36,7 +36,7 @@ public final class DiskProbe {
                 channel.force(false);
                 micros.add((System.nanoTime() - begin) / 1e3);
             }
-            return Median.of(micros);
+            return Quantiles.median().compute(micros);
         } finally {
             Files.delete(file);
         }

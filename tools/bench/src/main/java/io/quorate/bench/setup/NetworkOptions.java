@@ -1,5 +1,6 @@
 package io.quorate.bench.setup;
 
+import io.quorate.api.Setting;
 import io.quorate.api.support.TypedText;
 import io.quorate.bench.command.Checks;
 import io.quorate.cli.command.Amount;
@@ -7,7 +8,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -22,8 +23,6 @@ public final class NetworkOptions {
     private static final long BITS_MIN = 100_000;
     private static final long BITS_MAX = 1_000_000_000_000L;
 
-    private static final Pattern TIME = Pattern.compile("(\\d{1,9}(?:\\.\\d+)?) ?(us|µs|μs|ms|s)");
-    private static final Map<String, Double> UNIT_NANOS = Map.of("ms", 1e6, "s", 1e9);
     private static final Pattern BANDWIDTH =
             Pattern.compile("(\\d{1,15}(?:\\.\\d+)?) ?([kKmMgG]?)((?i:bit(?:/s|s)?)|bps|b/s|B/s)");
 
@@ -132,14 +131,13 @@ public final class NetworkOptions {
     /** A number other than 0 needs its unit, since other options count in seconds. */
     static Duration time(String option, String text) {
         String typed = TypedText.stripped(text).toLowerCase(Locale.ROOT);
-        Matcher parts = TIME.matcher(typed.equals("0") ? "0s" : typed);
+        Optional<Duration> parsed = Setting.parseDuration(typed.equals("0") ? "0s" : typed);
         Checks.require(
-                parts.matches(),
+                parsed.isPresent(),
                 option + " takes times with a unit, such as 0.5ms or 70ms, not '" + text + "'");
-        double nanos =
-                Double.parseDouble(parts.group(1)) * UNIT_NANOS.getOrDefault(parts.group(2), 1e3);
-        Checks.require(nanos <= TIME_MAX.toNanos(), option + " " + text + " is more than 2s");
-        return Duration.ofNanos(Math.round(nanos));
+        Duration time = parsed.orElseThrow();
+        Checks.require(time.compareTo(TIME_MAX) <= 0, option + " " + text + " is more than 2s");
+        return time;
     }
 
     private static long bitsPerSecond(String text) {

@@ -1,5 +1,6 @@
 package io.quorate.bench.stats;
 
+import com.google.common.math.Quantiles;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,8 +34,8 @@ public final class Plateau {
         if (size < 2 * window) {
             return false;
         }
-        double before = Median.of(readings.subList(size - 2 * window, size - window));
-        double last = Median.of(readings.subList(size - window, size));
+        double before = Quantiles.median().compute(readings.subList(size - 2 * window, size - window));
+        double last = Quantiles.median().compute(readings.subList(size - window, size));
         return before > 0 && last <= before * TOLERANCE && last * TOLERANCE >= before;
     }
 }

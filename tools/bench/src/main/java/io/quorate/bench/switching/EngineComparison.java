@@ -1,6 +1,6 @@
 package io.quorate.bench.switching;
 
-import io.quorate.bench.stats.Median;
+import com.google.common.math.Quantiles;
 import io.quorate.bench.stats.Ratio;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ record EngineComparison(String figure, double first, double second, @Nullable Ra
         for (int i = engine; i < values.length; i += 2) {
             own.add(values[i]);
         }
-        return Median.of(own);
+        return Quantiles.median().compute(own);
     }
 
     private static @Nullable Ratio ratio(double[] values) {

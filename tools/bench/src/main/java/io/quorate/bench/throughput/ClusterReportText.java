@@ -4,11 +4,11 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
+import com.google.common.math.Quantiles;
 import io.quorate.bench.answer.Answer;
 import io.quorate.bench.answer.AnswerText;
 import io.quorate.bench.report.CostTable;
 import io.quorate.bench.report.Figures;
-import io.quorate.bench.stats.Median;
 import io.quorate.cli.command.Table;
 import java.io.PrintWriter;
 import java.util.Collections;
@@ -103,7 +103,7 @@ public final class ClusterReportText {
                         table.row(
                                 names.get(0),
                                 names.get(1),
-                                pause(Median.of(pauses)),
+                                pause(Quantiles.median().compute(pauses)),
                                 pause(Collections.max(pauses))));
         table.print(out);
         out.println();

@@ -1,5 +1,6 @@
 package io.quorate.bench.throughput;
 
+import com.google.common.math.Quantiles;
 import io.quorate.bench.load.Cost;
 import io.quorate.bench.stats.Median;
 import io.quorate.bench.stats.Ratio;
@@ -42,7 +43,7 @@ record SampleAnalysis(List<Sample> samples, List<Breakdown> breakdowns, double c
                         .map(sample -> cost.in(sample.costsPerOp()))
                         .filter(figure -> !figure.isNaN())
                         .toList();
-        return known.isEmpty() ? Double.NaN : Median.of(known);
+        return known.isEmpty() ? Double.NaN : Quantiles.median().compute(known);
     }
 
     Comparison comparison(Workload workload, Combination left, Combination right) {
