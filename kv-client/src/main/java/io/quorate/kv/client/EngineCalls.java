@@ -31,9 +31,7 @@ final class EngineCalls {
         if (!reply.hasEngine()) {
             throw new KvClientException(
                     KvErrorCode.INVALID_UNSUPPORTED,
-                    "node "
-                            + reply.getNode()
-                            + " runs an older build, which cannot change its engine; upgrade all nodes first");
+                    "node " + reply.getNode() + " has no engine that can be changed");
         }
         return ClusterEngine.of(reply.getEngine());
     }
