@@ -100,6 +100,10 @@
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.tomlj</groupId>
+      <artifactId>tomlj</artifactId>
+    </dependency>
     <!-- Parts that a config may name, beside those of the server. -->
     <dependency>
       <groupId>io.quorate</groupId>

@@ -5,11 +5,14 @@ import io.quorate.api.HostPort;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.api.SavedText;
 import io.quorate.api.support.DurableFiles;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.Config.MemberConfig;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.Mistake;
+import io.quorate.server.config.References;
+import io.quorate.server.config.SavedToml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +27,9 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.tomlj.MutableTomlTable;
+import org.tomlj.TomlInvalidTypeException;
+import org.tomlj.TomlParseResult;
 
 /**
  * Updates the config and the certificates in a {@link ClusterFolder} to match the members of its
@@ -31,6 +37,9 @@ import java.util.stream.Stream;
  */
 public final class FolderMembers {
 
+    private static final String MEMBERS = "cluster.members";
+    private static final String MARK = "\uFEFF";
+    private static final String UNDECODED = "\uFFFD";
     private static final Pattern FILE_OF_NODE = Pattern.compile("node-([1-9]\\d{0,4})([.].*)?");
 
     /** What a command has recorded about a node, as an empty file {@code run/node-N.MARK}. */
@@ -137,12 +146,8 @@ public final class FolderMembers {
      * Adds a node to the config as a learner, unless it is listed already.
      *
      * @param given the addresses to use, by their keys; the others are chosen
+     * @param zone empty for none
      */
-    public MemberConfig addLearner(NodeId node, Map<String, String> given) throws IOException {
-        return addLearner(node, given, "");
-    }
-
-    /** The same for a node in a zone, which may be empty. */
     public MemberConfig addLearner(NodeId node, Map<String, String> given, String zone)
             throws IOException {
         Config config = config();
@@ -151,9 +156,12 @@ public final class FolderMembers {
             if (!zone.isEmpty()) {
                 values.put("zone", zone);
             }
+            MutableTomlTable added = MutableTomlTable.create().set("id", node.value());
+            values.forEach((key, value) -> added.set(key, References.escaped(value)));
+            added.set("role", "learner");
             edit(
                     "add node " + node,
-                    text -> text.addLearner(node, values),
+                    toml -> toml.getOrCreateArray(MEMBERS).add(added),
                     edited -> table(edited, node).isPresent());
         }
         return table(node).orElseThrow();
@@ -184,10 +192,24 @@ public final class FolderMembers {
             if (votes != table.votes()) {
                 edit(
                         "set the role of node " + table.id(),
-                        text -> text.setVotes(table.id(), votes),
+                        toml -> setVotes(toml, table.id(), votes),
                         edited -> table(edited, table.id()).orElseThrow().votes() == votes);
             }
         }
+    }
+
+    private void setVotes(MutableTomlTable toml, NodeId node, boolean votes) {
+        MutableTomlTable member = toml.getOrCreateArray(MEMBERS).getTable(indexOf(node));
+        if (votes) {
+            member.remove("role");
+        } else {
+            member.set("role", "learner");
+        }
+    }
+
+    /** Asks the config as nodes read it, since the file may give an ID by a variable. */
+    private int indexOf(NodeId node) {
+        return config().members().stream().map(MemberConfig::id).toList().indexOf(node);
     }
 
     /**
@@ -203,7 +225,7 @@ public final class FolderMembers {
             folder.stop(node);
             edit(
                     "drop the table of node " + node,
-                    text -> text.remove(node),
+                    toml -> toml.getOrCreateArray(MEMBERS).remove(indexOf(node)),
                     edited -> table(edited, node).isEmpty());
         }
         return removed;
@@ -213,9 +235,9 @@ public final class FolderMembers {
     public void rename(ClusterId name, String engine) throws IOException {
         edit(
                 "set cluster.name to " + name + " and consensus.engine to " + engine,
-                text -> {
-                    text.set("cluster", "name", name.name());
-                    text.set("consensus", "engine", engine);
+                toml -> {
+                    toml.getOrCreateTable("cluster").set("name", name.name());
+                    toml.getOrCreateTable("consensus").set("engine", engine);
                 },
                 edited ->
                         name.name().equals(edited.values().get("cluster.name"))
@@ -244,31 +266,49 @@ public final class FolderMembers {
     }
 
     /**
-     * Edits the config. Replaces the file only if the new text is valid, and the edit has the
-     * intended effect.
+     * Edits the config, and keeps its comments and layout. Replaces the file only if the new text
+     * is valid, and the edit has the intended effect.
      */
-    private void edit(String what, Consumer<ConfigText> change, Predicate<Config> isDone)
+    private void edit(String what, Consumer<MutableTomlTable> change, Predicate<Config> isDone)
             throws IOException {
-        ConfigText text = new ConfigText(Files.readString(folder.config()));
-        change.accept(text);
+        SavedToml saved = SavedToml.read(folder.config());
+        TomlParseResult toml = saved.parsed();
+        // Writing would drop what the parser has skipped, or what could not be decoded.
+        if (toml.hasErrors() || saved.text().contains(UNDECODED)) {
+            throw refusal(what, "it is not valid TOML in UTF-8");
+        }
+        try {
+            change.accept(toml);
+        } catch (TomlInvalidTypeException | IndexOutOfBoundsException e) {
+            throw refusal(what, "it has no such table");
+        }
+        String text = byteOrderMark() + toml.toToml();
         Path trial = folder.path().resolve("quorate.toml.new");
         try {
-            Files.writeString(trial, text.toString());
+            Files.writeString(trial, text);
             Config edited = read(trial);
-            if (!edited.mistakes().isEmpty() || !isDone.test(edited)) {
-                String why =
-                        edited.mistakes().stream()
-                                .findFirst()
-                                .map(FolderMembers::describe)
-                                .orElse("it is not in the form that 'quorate init' writes");
-                throw new IOException(
-                        "cannot %s in %s: %s; edit it by hand, and repeat the command"
-                                .formatted(what, folder.config(), why));
+            if (!edited.mistakes().isEmpty()) {
+                throw refusal(what, describe(edited.mistakes().getFirst()));
+            }
+            if (!isDone.test(edited)) {
+                throw refusal(what, "the change would have no effect");
             }
         } finally {
             Files.deleteIfExists(trial);
         }
-        DurableFiles.write(folder.config().toRealPath(), text.toString());
+        DurableFiles.write(folder.config().toRealPath(), text);
+    }
+
+    /** The mark with which the config begins; empty if it has none. */
+    private String byteOrderMark() throws IOException {
+        byte[] saved = Files.readAllBytes(folder.config());
+        return new String(saved, SavedText.encoding(saved)).startsWith(MARK) ? MARK : "";
+    }
+
+    private IOException refusal(String what, String why) {
+        return new IOException(
+                "cannot %s in %s: %s; edit it by hand, and repeat the command"
+                        .formatted(what, folder.config(), why));
     }
 
     private static String describe(Mistake mistake) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.tomlj.Toml;
 
 /**
  * Generates the config of a temporary cluster on this machine, for demos and benchmarks.
@@ -112,6 +113,6 @@ public record LocalClusterConfig(
     }
 
     static String tomlString(String text) {
-        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+        return "\"" + Toml.tomlEscape(text) + "\"";
     }
 }

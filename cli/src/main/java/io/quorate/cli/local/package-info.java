@@ -6,7 +6,7 @@
  * <ul>
  *   <li>A new cluster: {@link NewCluster}, {@code NewClusterToml}, {@link NewPorts}, {@code
  *       NewUsers}, {@link NodeCertificates}.
- *   <li>Its members: {@link FolderMembers}, {@code NewAddresses}, {@code ConfigText}.
+ *   <li>Its members: {@link FolderMembers}, {@code NewAddresses}.
  *   <li>Its processes: {@link NodeJvm}, {@link ServerLaunch}, {@code PidFile}, {@link
  *       ServerOutput}, {@link ExitReason}.
  * </ul>

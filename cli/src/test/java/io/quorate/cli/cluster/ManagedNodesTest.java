@@ -38,7 +38,7 @@ class ManagedNodesTest {
             FolderMembers members = new FolderMembers(cluster.folder());
             // An interrupted resize has written the table of node 2.
             members.set(NodeId.of(2), FolderMembers.Mark.JOINING);
-            var second = members.addLearner(NodeId.of(2), Map.of());
+            var second = members.addLearner(NodeId.of(2), Map.of(), "");
             assertThat(second.clientAddress("resp")).isNotEmpty();
             cluster.ok(
                     "cluster",

@@ -21,7 +21,7 @@ import org.tomlj.TomlParseResult;
  * @param text the text
  * @param parsed the parsed text
  */
-record SavedToml(String text, TomlParseResult parsed) {
+public record SavedToml(String text, TomlParseResult parsed) {
 
     /** The character that decoding substitutes for invalid UTF-8. */
     private static final String UNKNOWN = "\uFFFD";
@@ -46,7 +46,7 @@ record SavedToml(String text, TomlParseResult parsed) {
     private static final Pattern TYPOGRAPHIC_QUOTE =
             Pattern.compile("[\\p{Pi}\\p{Pf}\\u201A\\u201E]");
 
-    static SavedToml read(Path file) throws IOException {
+    public static SavedToml read(Path file) throws IOException {
         byte[] content;
         try (InputStream in = Files.newInputStream(file)) {
             content = in.readNBytes(BYTES_MAX + 1);
