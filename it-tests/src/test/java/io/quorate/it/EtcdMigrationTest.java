@@ -17,6 +17,8 @@ import io.quorate.kv.migration.MigrationProvider;
 import io.quorate.kv.migration.MigrationResult;
 import io.quorate.kv.migration.MigrationSource;
 import io.quorate.kv.migration.MigrationTarget;
+import io.quorate.kv.migration.SourceUsers;
+import io.quorate.kv.migration.UnfinishedCopy;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.testkit.net.CertificateAuthority;
@@ -31,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
@@ -133,6 +136,25 @@ class EtcdMigrationTest {
                                 public void warn(String text) {
                                     warnings.add(text);
                                 }
+
+                                @Override
+                                public boolean isInvalid(Throwable failure) {
+                                    return false;
+                                }
+
+                                @Override
+                                public void begin(UnfinishedCopy copy) {}
+
+                                @Override
+                                public OptionalLong requestBytesMax(String protocol) {
+                                    return OptionalLong.empty();
+                                }
+
+                                @Override
+                                public void onProtectedSource() {}
+
+                                @Override
+                                public void addUsers(SourceUsers users) {}
                             });
         }
     }

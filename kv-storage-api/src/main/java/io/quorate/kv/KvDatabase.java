@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -29,10 +28,7 @@ public interface KvDatabase extends AutoCloseable {
      * Like {@link #execute}, but runs a program, and completes with the version of the command and
      * the program's reply.
      */
-    default CompletionStage<KvOutcome.Replied> run(
-            KvCommand.Run run, Optional<SessionCall> session) {
-        return withoutPrograms();
-    }
+    CompletionStage<KvOutcome.Replied> run(KvCommand.Run run, Optional<SessionCall> session);
 
     /**
      * Runs a program that only reads, on this node alone.
@@ -40,38 +36,11 @@ public interface KvDatabase extends AutoCloseable {
      * @return its reply; completes exceptionally with {@link ProgramMissingException} if this node
      *     lacks the program
      */
-    default CompletionStage<Bytes> query(ProgramCall call, ReadMode mode) {
-        return withoutPrograms();
-    }
-
-    private static <T> CompletionStage<T> withoutPrograms() {
-        return CompletableFuture.failedStage(
-                new ProgramMissingException("this database runs no programs"));
-    }
+    CompletionStage<Bytes> query(ProgramCall call, ReadMode mode);
 
     /** Executes a single write, outside of a session. */
     default CompletionStage<Long> write(KvOperation operation) {
         return execute(new KvCommand.Write(operation), Optional.empty());
-    }
-
-    /** Sets a key. */
-    default CompletionStage<Long> put(String columnFamily, Bytes key, Bytes value) {
-        return write(new KvOperation.Put(columnFamily, key, value));
-    }
-
-    /** Removes a key, whether it exists or not. */
-    default CompletionStage<Long> delete(String columnFamily, Bytes key) {
-        return write(new KvOperation.Delete(columnFamily, key));
-    }
-
-    /**
-     * Commits a transaction atomically, outside of a session.
-     *
-     * @return completes exceptionally with {@link KvError.Conflict} or {@link
-     *     KvError.VersionTooOld} if its reads may be out of date
-     */
-    default CompletionStage<Long> commit(Transaction transaction) {
-        return execute(new KvCommand.Commit(transaction), Optional.empty());
     }
 
     /**
@@ -105,15 +74,7 @@ public interface KvDatabase extends AutoCloseable {
      * Pins a version that this node has applied, so that it stays readable after it has left the
      * history window. Empty if this node's store cannot pin versions.
      */
-    default Optional<HeldVersion> hold(long version) {
-        return Optional.empty();
-    }
-
-    /** The keys that start with {@code prefix}, without values. */
-    default CompletionStage<RangeResult> listKeys(
-            String columnFamily, Bytes prefix, int limit, ReadMode mode) {
-        return range(RangeQuery.prefix(columnFamily, prefix, limit), mode);
-    }
+    Optional<HeldVersion> hold(long version);
 
     /**
      * Reads one page of the changes from a version on. Successive pages contain each change once
@@ -149,9 +110,7 @@ public interface KvDatabase extends AutoCloseable {
     KvStatistics statistics();
 
     /** As {@link #statistics}, but asynchronous, since counting keys may take a while. */
-    default CompletionStage<KvStatistics> countStatistics() {
-        return CompletableFuture.completedFuture(statistics());
-    }
+    CompletionStage<KvStatistics> countStatistics();
 
     /** The digest of this node's current state. Reads all data. */
     CompletionStage<StateDigest> digest();

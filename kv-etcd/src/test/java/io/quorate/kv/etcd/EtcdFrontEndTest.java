@@ -255,7 +255,7 @@ class EtcdFrontEndTest {
     }
 
     /** A node without users. */
-    private static class OpenNode implements KvNode {
+    private static class OpenNode implements PartialNode {
         volatile Optional<WriteObstacle> obstacle = Optional.empty();
 
         @Override

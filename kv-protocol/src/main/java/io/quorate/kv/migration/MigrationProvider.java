@@ -21,9 +21,7 @@ public interface MigrationProvider extends Provider {
     List<String> details();
 
     /** The flags that only this command has, such as {@code --replace}, with their descriptions. */
-    default Map<String, String> flags() {
-        return Map.of();
-    }
+    Map<String, String> flags();
 
     /** The options of each example in the command's help, such as {@code --from db1:1234}. */
     List<String> examples();

@@ -17,32 +17,28 @@ public interface MigrationTarget {
     /**
      * Whether a call has failed because of its own content, such as its size, and had no effect.
      */
-    default boolean isInvalid(Throwable failure) {
-        return false;
-    }
+    boolean isInvalid(Throwable failure);
 
     /**
      * Call this before the first change. The cluster's status shows the copy from then on, until
      * the provider has returned a result.
      */
-    default void begin(UnfinishedCopy copy) {}
+    void begin(UnfinishedCopy copy);
 
     /** The largest request that a node takes over a protocol; empty if it does not say. */
-    default OptionalLong requestBytesMax(String protocol) {
-        return OptionalLong.empty();
-    }
+    OptionalLong requestBytesMax(String protocol);
 
     /**
      * Says that the source has asked for credentials, which leads to a warning if the cluster does
      * not.
      */
-    default void onProtectedSource() {}
+    void onProtectedSource();
 
     /**
      * Hands over the source's users, which are stored once the provider has returned a result. The
      * cluster's own users stay as they are.
      */
-    default void addUsers(SourceUsers users) {}
+    void addUsers(SourceUsers users);
 
     /** Shows how many keys are copied. Cheap enough to call for each key. */
     void showProgress(long keys, long total);

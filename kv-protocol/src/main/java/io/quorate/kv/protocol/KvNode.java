@@ -38,9 +38,7 @@ public interface KvNode {
      *
      * @hidden
      */
-    default KvService batchService() {
-        return service();
-    }
+    KvService batchService();
 
     /**
      * Checks that a caller has a role. Returns empty if so, and otherwise a failure with the code
@@ -58,9 +56,7 @@ public interface KvNode {
      *
      * @hidden
      */
-    default CallLimits callLimits() {
-        return CallLimits.DEFAULT;
-    }
+    CallLimits callLimits();
 
     /**
      * The version of the call of a program that this node is applying; 0 if there is none.
@@ -68,26 +64,20 @@ public interface KvNode {
      *
      * @hidden
      */
-    default long runningCall() {
-        return 0;
-    }
+    long runningCall();
 
     /**
      * The longest round trip to a voter; 0 if it is unknown. Internal.
      *
      * @hidden
      */
-    default long roundTripNanos() {
-        return 0;
-    }
+    long roundTripNanos();
 
     /** The node's status. The members' client addresses are those of this front end's protocol. */
     StatusReply status();
 
     /** The epoch of the {@link #status}, which takes much longer to make. */
-    default long epoch() {
-        return status().getEpoch();
-    }
+    long epoch();
 
     /**
      * The counter of this front end's calls, for the status and the metrics. The front end
@@ -99,17 +89,13 @@ public interface KvNode {
      * Whether the node may currently advertise itself to clients and load balancers. Cheap enough
      * to call for each request.
      */
-    default ServingState servingState() {
-        return ServingState.SERVING;
-    }
+    ServingState servingState();
 
     /**
      * Like {@link #servingState}, but waits for the outcome of an election, as a write does, for a
      * few seconds at most. So a health check does not fail at each change of the leader.
      */
-    default CompletableFuture<ServingState> settledServingState() {
-        return CompletableFuture.completedFuture(servingState());
-    }
+    CompletableFuture<ServingState> settledServingState();
 
     /**
      * Why a write through this front end would fail even if the node is {@link
@@ -117,9 +103,7 @@ public interface KvNode {
      * are fine. The future is complete, except for a few seconds after the node's start, and never
      * fails. Cheap enough to call for each request.
      */
-    default CompletableFuture<Optional<WriteObstacle>> writeObstacle() {
-        return CompletableFuture.completedFuture(Optional.empty());
-    }
+    CompletableFuture<Optional<WriteObstacle>> writeObstacle();
 
     /** Whether the node is serving, and is known to have no {@link #writeObstacle}. */
     default boolean takesWrites() {
@@ -132,9 +116,7 @@ public interface KvNode {
      *
      * @return the action that removes it
      */
-    default Runnable listen(String program, ProgramListener listener) {
-        throw new UnsupportedOperationException("this node passes on no events");
-    }
+    Runnable listen(String program, ProgramListener listener);
 
     /**
      * The thread pool that runs a local query. There are two, so that reads and watches do not
@@ -151,9 +133,7 @@ public interface KvNode {
      *
      * @return the program's reply; the stage fails only with a {@link KvFailure}
      */
-    default CompletionStage<Bytes> queryLocally(ProgramCall call, QueryPool pool) {
-        throw new UnsupportedOperationException("this node runs no local queries");
-    }
+    CompletionStage<Bytes> queryLocally(ProgramCall call, QueryPool pool);
 
     /**
      * Sends an export of one state, which has every write that was acknowledged before. It counts
@@ -162,21 +142,15 @@ public interface KvNode {
      *
      * @hidden
      */
-    default KvStream export(StateExport export, KvSink<ByteString> sink) {
-        throw new UnsupportedOperationException("this node exports no state");
-    }
+    KvStream export(StateExport export, KvSink<ByteString> sink);
 
     /**
      * The folder for temporary files, which must be deleted as they are opened. Internal.
      *
      * @hidden
      */
-    default Path scratchFolder() {
-        return Path.of(System.getProperty("java.io.tmpdir"));
-    }
+    Path scratchFolder();
 
     /** The values that the node's config has for the settings of a front end. */
-    default Settings settings(KvFrontEndProvider provider) {
-        return Settings.defaults(provider);
-    }
+    Settings settings(KvFrontEndProvider provider);
 }

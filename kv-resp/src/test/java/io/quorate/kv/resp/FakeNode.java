@@ -30,6 +30,7 @@ import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvService;
@@ -37,6 +38,7 @@ import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.protocol.StateExport;
 import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.kv.resp.program.RespProgram;
 import io.quorate.kv.resp.program.data.Event;
@@ -518,5 +520,35 @@ public class FakeNode implements KvNode, KvService {
     @Override
     public ServingState servingState() {
         return state;
+    }
+
+    @Override
+    public long roundTripNanos() {
+        return 0;
+    }
+
+    @Override
+    public long epoch() {
+        return status().getEpoch();
+    }
+
+    @Override
+    public CompletableFuture<ServingState> settledServingState() {
+        return CompletableFuture.completedFuture(servingState());
+    }
+
+    @Override
+    public KvStream export(StateExport export, KvSink<ByteString> sink) {
+        throw new UnsupportedOperationException("this node exports no state");
+    }
+
+    @Override
+    public Path scratchFolder() {
+        return Path.of(System.getProperty("java.io.tmpdir"));
+    }
+
+    @Override
+    public Settings settings(KvFrontEndProvider provider) {
+        return Settings.defaults(provider);
     }
 }

@@ -157,4 +157,9 @@ final class TwoFrontEnds implements NamespaceRouter, AutoCloseable {
         relay.kill();
         holder.kill();
     }
+
+    @Override
+    public boolean exists(String namespace) {
+        return true;
+    }
 }

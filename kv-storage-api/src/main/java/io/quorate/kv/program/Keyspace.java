@@ -1,8 +1,6 @@
 package io.quorate.kv.program;
 
 import io.quorate.api.Bytes;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -48,17 +46,5 @@ public interface Keyspace {
      * Visits keys as {@link #scan(Bytes, Predicate)} does, but within the bounds and in the
      * direction that {@code scan} gives.
      */
-    default void scan(Scan scan, Predicate<Item> visitor) {
-        if (!scan.isBackward()) {
-            scan(scan.first(), item -> scan.includes(item.key()) && visitor.test(item));
-            return;
-        }
-        Deque<Item> items = new ArrayDeque<>();
-        scan(scan.first(), item -> scan.includes(item.key()) && items.add(item));
-        while (!items.isEmpty()) {
-            if (!visitor.test(items.removeLast())) {
-                return;
-            }
-        }
-    }
+    void scan(Scan scan, Predicate<Item> visitor);
 }

@@ -32,9 +32,7 @@ public interface ProgramContext {
      * all that any earlier cluster has reached. So a program that gives out numbers from a counter
      * of its own repeats none if it keeps that counter at or above this version.
      */
-    default long restoredVersion() {
-        return 0;
-    }
+    long restoredVersion();
 
     /**
      * The group's time in milliseconds since 1970, which never goes back. In a query: the node's
@@ -47,9 +45,7 @@ public interface ProgramContext {
      * How far the group's time is ahead of Unix time; 0 unless the nodes' clocks were ever stepped.
      * Add it to a Unix time to get a deadline, and subtract it from a deadline to get a Unix time.
      */
-    default long timeOffsetMillis() {
-        return 0;
-    }
+    long timeOffsetMillis();
 
     /**
      * Random numbers that are the same on every replica, and so are predictable. Each query gets
@@ -76,9 +72,7 @@ public interface ProgramContext {
      * As {@link #table}, but returns a cheaper table whose keys cannot expire and are not counted.
      * The two kinds of table are separate, even if they have the same name.
      */
-    default PlainTable plainTable(String name) {
-        throw new UnsupportedOperationException("this context has no plain tables");
-    }
+    PlainTable plainTable(String name);
 
     /**
      * Schedules a run of {@link KvProgram#wake} for when the group's time reaches {@code
@@ -87,9 +81,7 @@ public interface ProgramContext {
      *
      * @throws io.quorate.kv.KvException in a query
      */
-    default void wakeAt(long timeMillis) {
-        throw new UnsupportedOperationException("this context has no wake-ups");
-    }
+    void wakeAt(long timeMillis);
 
     /**
      * Sends an event to the program's {@link ProgramListener}s at every node, if the changes of
@@ -97,9 +89,7 @@ public interface ProgramContext {
      *
      * @throws io.quorate.kv.KvException in a query
      */
-    default void emit(Bytes event) {
-        throw new UnsupportedOperationException("this context has no events");
-    }
+    void emit(Bytes event);
 
     /**
      * Hands bytes to the {@link AttachmentListener}s of the node that runs this, unless the run
@@ -108,9 +98,7 @@ public interface ProgramContext {
      *
      * @hidden
      */
-    default void attach(List<Bytes> pieces) {
-        throw new UnsupportedOperationException("this context has no attachments");
-    }
+    void attach(List<Bytes> pieces);
 
     /**
      * Replaces the limit on the changes of this run. From now on they count with the heap that they
@@ -118,9 +106,7 @@ public interface ProgramContext {
      *
      * @hidden
      */
-    default void limitChanges(CallLimits limits) {
-        throw new UnsupportedOperationException("this context cannot limit changes");
-    }
+    void limitChanges(CallLimits limits);
 
     /**
      * One of the column families that clients use. Watches, transactions and reads of old versions
@@ -134,21 +120,15 @@ public interface ProgramContext {
      * Whether this run is a read-only query. Unlike a call, a query is not applied as a command,
      * and so delays no command.
      */
-    default boolean isQuery() {
-        return false;
-    }
+    boolean isQuery();
 
     /** The counter of this run's work, which also enforces the work limit. */
-    default Work work() {
-        return new Work();
-    }
+    Work work();
 
     /**
      * Discards all changes that this run has made so far. A program that catches a {@link
      * io.quorate.kv.KvException} can then still reply. The work done so far still counts towards
      * the run's limit. Do not call this from the visitor of a scan.
      */
-    default void discardChanges() {
-        throw new UnsupportedOperationException("this context cannot discard changes");
-    }
+    void discardChanges();
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvLimits;
+import io.quorate.kv.KvOperation;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.node.TestNodes;
@@ -43,7 +44,7 @@ class HistoryReleaseTest {
     private CompletableFuture<Long> put(String key, byte fill, int size) {
         byte[] value = new byte[size];
         Arrays.fill(value, fill);
-        return database.put("default", Bytes.utf8(key), Bytes.wrap(value)).toCompletableFuture();
+        return database.write(new KvOperation.Put("default", Bytes.utf8(key), Bytes.wrap(value))).toCompletableFuture();
     }
 
     /** Large values push all small ones out of the window at once. */

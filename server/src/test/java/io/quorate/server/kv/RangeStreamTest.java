@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.KvLimits;
+import io.quorate.kv.KvOperation;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvSink;
@@ -73,7 +74,7 @@ class RangeStreamTest {
 
     private void write(int count) {
         for (int i = 0; i < count; i++) {
-            database.put("default", Bytes.utf8("k" + i), Bytes.EMPTY).toCompletableFuture().join();
+            database.write(new KvOperation.Put("default", Bytes.utf8("k" + i), Bytes.EMPTY)).toCompletableFuture().join();
         }
     }
 
@@ -126,7 +127,7 @@ class RangeStreamTest {
         sink.capacity = 1;
         stream.wake();
         for (int i = 0; i < 2_500; i++) {
-            database.delete("default", Bytes.utf8("k" + i)).toCompletableFuture().join();
+            database.write(new KvOperation.Delete("default", Bytes.utf8("k" + i))).toCompletableFuture().join();
         }
         assertThat(store.held).hasValue(1);
         sink.capacity = 5;

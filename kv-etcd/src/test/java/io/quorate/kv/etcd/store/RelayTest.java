@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -438,5 +439,15 @@ class RelayTest implements NamespaceRouter {
         public void fail(EtcdException error) {
             outcome += error.code() + " " + error.getMessage();
         }
+    }
+
+    @Override
+    public boolean exists(String namespace) {
+        return true;
+    }
+
+    @Override
+    public BooleanSupplier pin(String namespace) {
+        return () -> true;
     }
 }

@@ -7,13 +7,13 @@ import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
+import io.quorate.kv.etcd.PartialNode;
 import io.quorate.kv.etcd.service.Call;
 import io.quorate.kv.etcd.service.CallListener;
 import io.quorate.kv.etcd.service.EtcdMethod;
 import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
@@ -37,7 +37,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 
 /** All methods of the API on a {@link VirtualNode}, for {@link FakeUsers}. */
-final class ServedNode implements KvNode, AccessControl.Source, RequestMeter.Source {
+final class ServedNode implements PartialNode, AccessControl.Source, RequestMeter.Source {
 
     static final String DENIED = "etcdserver: permission denied";
 

@@ -9,6 +9,7 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.KvException;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
+import io.quorate.kv.etcd.PartialNode;
 import io.quorate.kv.etcd.program.EtcdProgram;
 import io.quorate.kv.etcd.program.StoredRows;
 import io.quorate.kv.etcd.v3.CompactionRequest;
@@ -28,7 +29,6 @@ import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
@@ -56,7 +56,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /** A store on the real state machine in memory, with one thread and a clock that the test moves. */
-final class VirtualNode implements KvNode, KvService, CallLoop {
+final class VirtualNode implements PartialNode, KvService, CallLoop {
 
     private record Timer(long nanos, long sequence, FutureTask<?> task) {}
 

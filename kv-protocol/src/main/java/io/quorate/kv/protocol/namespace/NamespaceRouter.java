@@ -38,17 +38,13 @@ public interface NamespaceRouter {
      * Whether this node knows a further namespace of that name. Keep nothing for other names, since
      * any client can make them up.
      */
-    default boolean exists(String namespace) {
-        return true;
-    }
+    boolean exists(String namespace);
 
     /**
      * Returns the test whether a name still means the namespace that it means now. It fails for
      * good once that is deleted, even if another gets its name.
      */
-    default BooleanSupplier pin(String namespace) {
-        return () -> true;
-    }
+    BooleanSupplier pin(String namespace);
 
     /**
      * Opens a tunnel to the {@link NamespaceFrontEnd} of a protocol at another node. If no node can

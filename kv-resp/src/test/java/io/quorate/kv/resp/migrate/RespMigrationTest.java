@@ -10,7 +10,6 @@ import io.quorate.kv.ProgramCall;
 import io.quorate.kv.migration.MigrationException;
 import io.quorate.kv.migration.MigrationResult;
 import io.quorate.kv.migration.MigrationSource;
-import io.quorate.kv.migration.MigrationTarget;
 import io.quorate.kv.resp.FakeNode;
 import io.quorate.kv.resp.ProgramClient;
 import io.quorate.kv.resp.program.dump.StringPayload;
@@ -35,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
-class RespMigrationTest implements MigrationTarget {
+class RespMigrationTest implements PlainTarget {
 
     private final FakeSource server = new FakeSource();
     private final ProgramClient source = server.data;

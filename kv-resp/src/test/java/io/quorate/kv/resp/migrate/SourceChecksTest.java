@@ -8,7 +8,6 @@ import io.quorate.kv.KvOutcome;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.migration.MigrationResult;
 import io.quorate.kv.migration.MigrationSource;
-import io.quorate.kv.migration.MigrationTarget;
 import io.quorate.kv.resp.FakeNode;
 import io.quorate.kv.resp.ProgramClient;
 import java.io.IOException;
@@ -30,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What keeps a migration from reporting a success that is none. */
-class SourceChecksTest implements MigrationTarget {
+class SourceChecksTest implements PlainTarget {
     private static final String CUT_OFF = "role:slave master_link_status:down";
 
     private final FakeSource server = new FakeSource();

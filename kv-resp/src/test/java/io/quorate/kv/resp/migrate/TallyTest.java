@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.migration.MigrationResult;
-import io.quorate.kv.migration.MigrationTarget;
 import io.quorate.kv.resp.DecodingClient;
 import io.quorate.kv.resp.TestFrontEnd;
 import io.quorate.kv.resp.program.wire.Text;
@@ -16,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class TallyTest implements MigrationTarget {
+class TallyTest implements PlainTarget {
     private final Tally tally = new Tally(this);
     private final List<String> warnings = new ArrayList<>();
     private final List<String> progress = new ArrayList<>();

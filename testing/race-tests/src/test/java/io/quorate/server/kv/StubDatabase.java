@@ -4,15 +4,19 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
 import io.quorate.kv.ChangePage;
 import io.quorate.kv.ChangeQuery;
+import io.quorate.kv.HeldVersion;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvDatabase;
+import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvStatistics;
+import io.quorate.kv.ProgramCall;
 import io.quorate.kv.RangeQuery;
 import io.quorate.kv.RangeResult;
 import io.quorate.kv.SessionCall;
 import io.quorate.kv.StateDigest;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Supports only the methods that a subclass overrides. */
@@ -78,5 +82,26 @@ class StubDatabase implements KvDatabase {
     @Override
     public void close() {
         throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<KvOutcome.Replied> run(
+            KvCommand.Run run, Optional<SessionCall> session) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<Bytes> query(ProgramCall call, ReadMode mode) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Optional<HeldVersion> hold(long version) {
+        return Optional.empty();
+    }
+
+    @Override
+    public CompletionStage<KvStatistics> countStatistics() {
+        return CompletableFuture.completedFuture(statistics());
     }
 }

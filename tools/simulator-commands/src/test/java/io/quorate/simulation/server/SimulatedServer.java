@@ -1,5 +1,6 @@
 package io.quorate.simulation.server;
 
+import com.google.protobuf.ByteString;
 import io.quorate.admin.access.AdminAccess;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
@@ -22,9 +23,15 @@ import io.quorate.kv.program.ProgramListener;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
+import io.quorate.kv.protocol.KvFrontEndProvider;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvService;
+import io.quorate.kv.protocol.KvSink;
+import io.quorate.kv.protocol.KvStream;
+import io.quorate.kv.protocol.ServingState;
+import io.quorate.kv.protocol.StateExport;
+import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
@@ -52,6 +59,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
@@ -265,5 +273,55 @@ public final class SimulatedServer implements KvNode {
     @Override
     public LongAdder calls() {
         return calls;
+    }
+
+    @Override
+    public CallLimits callLimits() {
+        return CallLimits.DEFAULT;
+    }
+
+    @Override
+    public long runningCall() {
+        return 0;
+    }
+
+    @Override
+    public long roundTripNanos() {
+        return 0;
+    }
+
+    @Override
+    public long epoch() {
+        return status().getEpoch();
+    }
+
+    @Override
+    public ServingState servingState() {
+        return ServingState.SERVING;
+    }
+
+    @Override
+    public CompletableFuture<ServingState> settledServingState() {
+        return CompletableFuture.completedFuture(servingState());
+    }
+
+    @Override
+    public CompletableFuture<Optional<WriteObstacle>> writeObstacle() {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    @Override
+    public KvStream export(StateExport export, KvSink<ByteString> sink) {
+        throw new UnsupportedOperationException("this node exports no state");
+    }
+
+    @Override
+    public Path scratchFolder() {
+        return Path.of(System.getProperty("java.io.tmpdir"));
+    }
+
+    @Override
+    public Settings settings(KvFrontEndProvider provider) {
+        return Settings.defaults(provider);
     }
 }
