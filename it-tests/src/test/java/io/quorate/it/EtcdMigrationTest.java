@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
@@ -120,7 +121,8 @@ class EtcdMigrationTest {
                                     Optional.empty(),
                                     Optional.empty(),
                                     Optional.empty(),
-                                    Duration.ofMinutes(1)),
+                                    Duration.ofMinutes(1),
+                                    Set.of()),
                             new MigrationTarget() {
                                 @Override
                                 public CompletableFuture<Bytes> call(ProgramCall call) {

@@ -42,32 +42,6 @@ public record NodeVerdict(
         concerns = List.copyOf(concerns);
     }
 
-    /** The condition of a member that reports no concerns. */
-    public NodeVerdict(
-            int node,
-            boolean votes,
-            Condition condition,
-            Optional<Instant> since,
-            boolean diskFull,
-            OptionalLong lag,
-            OptionalLong sinceContactMillis,
-            String role,
-            long clockAheadMillis,
-            String programProblem) {
-        this(
-                node,
-                votes,
-                condition,
-                since,
-                diskFull,
-                lag,
-                sinceContactMillis,
-                role,
-                clockAheadMillis,
-                programProblem,
-                List.of());
-    }
-
     /** Whether the member is up, and reports nothing that threatens its service. */
     public boolean isHealthy() {
         return condition.isUp()

@@ -84,7 +84,7 @@ class FolderMembersTest {
 
         members.addLearner(TWO, Map.of("address", "localhost:7002"), "");
         assertThat(members.table(TWO).orElseThrow().votes()).isFalse();
-        members.follow(Membership.of(List.of(voter(1), voter(2))), TWO);
+        members.follow(Membership.initial(List.of(voter(1), voter(2))), TWO);
         assertThat(members.table(TWO).orElseThrow().votes()).isTrue();
 
         members.set(TWO, FolderMembers.Mark.REMOVED);

@@ -32,7 +32,8 @@ class AdviceTest {
                         OptionalLong.empty(),
                         "",
                         0,
-                        "");
+                        "",
+                        List.of());
         return new Advice(
                         new ClusterVerdict(state, 0, List.of(node), OptionalInt.empty()),
                         List.of(),

@@ -38,7 +38,8 @@ class LossTimesTest {
                         OptionalLong.empty(),
                         "",
                         0,
-                        "");
+                        "",
+                        List.of());
         return times.withFirstLossTimes(
                         new ClusterVerdict(State.DEGRADED, 1, List.of(lost), OptionalInt.of(0)))
                 .nodes()

@@ -24,7 +24,9 @@ import io.quorate.kv.etcd.v3.PutResponse;
 import io.quorate.kv.etcd.v3.RangeResponse;
 import io.quorate.kv.etcd.v3.ResponseHeader;
 import io.quorate.kv.program.ProgramListener;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvFrontEnd;
@@ -68,7 +70,8 @@ class EtcdFrontEndTest {
                     throw new UnsupportedOperationException();
                 },
                 false,
-                Optional.of(node));
+                Optional.of(node),
+                ClientBudget.of(FrontEndLimits.DEFAULT));
     }
 
     private EtcdFrontEnd frontEnd(KvNode node) {

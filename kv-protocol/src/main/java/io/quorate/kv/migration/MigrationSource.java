@@ -21,16 +21,6 @@ public record MigrationSource(
         Duration timeout,
         Set<String> flags) {
 
-    /** A source without flags. */
-    public MigrationSource(
-            String address,
-            Optional<KvTls> tls,
-            Optional<String> user,
-            Optional<String> password,
-            Duration timeout) {
-        this(address, tls, user, password, timeout, Set.of());
-    }
-
     /** Whether the options give a password or a certificate. */
     public boolean hasCredentials() {
         return password.isPresent() || tls.flatMap(KvTls::certificate).isPresent();

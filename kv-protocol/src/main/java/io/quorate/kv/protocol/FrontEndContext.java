@@ -35,37 +35,6 @@ public record FrontEndContext(
         OPTIONAL
     }
 
-    /** Creates a context with a budget of its own, and the default limits. */
-    public FrontEndContext(
-            String address,
-            Optional<KvTls> tls,
-            ClientCertificates certificates,
-            int messageBytesMax,
-            KvAdmission admission,
-            boolean administers,
-            Optional<KvNode> node) {
-        this(
-                address,
-                tls,
-                certificates,
-                messageBytesMax,
-                admission,
-                administers,
-                node,
-                ClientBudget.of(FrontEndLimits.DEFAULT));
-    }
-
-    /** Creates a context without a {@link KvNode}. */
-    public FrontEndContext(
-            String address,
-            Optional<KvTls> tls,
-            ClientCertificates certificates,
-            int messageBytesMax,
-            KvAdmission admission,
-            boolean administers) {
-        this(address, tls, certificates, messageBytesMax, admission, administers, Optional.empty());
-    }
-
     /**
      * Creates a context that has no TLS, serves no administrative calls, and uses one service for
      * all callers.
@@ -77,7 +46,9 @@ public record FrontEndContext(
                 ClientCertificates.REQUIRED,
                 messageBytesMax,
                 (caller, method) -> service,
-                false);
+                false,
+                Optional.empty(),
+                ClientBudget.of(FrontEndLimits.DEFAULT));
     }
 
     /** The parsed listen address. */

@@ -35,34 +35,21 @@ public record KvCaller(
         Optional<String> namespace,
         String cluster) {
 
-    /** Creates a caller that names no namespace. */
-    public KvCaller(
-            Optional<InetAddress> address,
-            Optional<CertificateOwner> certificate,
-            Optional<KvToken> token,
-            boolean forwarded,
-            Optional<Duration> patience,
-            Optional<String> history) {
-        this(address, certificate, token, forwarded, patience, history, Optional.empty(), "");
-    }
-
-    /** Creates a caller that is not a node. */
-    public KvCaller(
-            Optional<InetAddress> address,
-            Optional<CertificateOwner> certificate,
-            Optional<KvToken> token,
-            boolean forwarded,
-            Optional<Duration> patience) {
-        this(address, certificate, token, forwarded, patience, Optional.empty());
-    }
-
-    /** Creates a caller whose call has no timeout. */
+    /** Creates a client that names no timeout, namespace or cluster. */
     public KvCaller(
             Optional<InetAddress> address,
             Optional<CertificateOwner> certificate,
             Optional<KvToken> token,
             boolean forwarded) {
-        this(address, certificate, token, forwarded, Optional.empty());
+        this(
+                address,
+                certificate,
+                token,
+                forwarded,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                "");
     }
 
     /**

@@ -47,22 +47,12 @@ public record KvSecurity(
     /** Creates the security of a client that is not a node. */
     public KvSecurity(
             Optional<KvTls> tls, Optional<KvToken> token, boolean plainTokens, boolean forwards) {
-        this(tls, token, plainTokens, forwards, Optional.empty());
-    }
-
-    /** Creates the security of calls for the node at the endpoint. */
-    public KvSecurity(
-            Optional<KvTls> tls,
-            Optional<KvToken> token,
-            boolean plainTokens,
-            boolean forwards,
-            Optional<String> history) {
         this(
                 tls,
                 token,
                 plainTokens,
                 forwards,
-                history,
+                Optional.empty(),
                 Recipient.ENDPOINT,
                 Optional.empty(),
                 new Named(""));

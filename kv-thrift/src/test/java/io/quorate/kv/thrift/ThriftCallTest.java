@@ -148,7 +148,9 @@ class ThriftCallTest {
                                 FrontEndContext.ClientCertificates.REQUIRED,
                                 100_000,
                                 admission,
-                                false),
+                                false,
+                                Optional.empty(),
+                                ClientBudget.of(FrontEndLimits.DEFAULT)),
                         ClientBudget.of(FrontEndLimits.DEFAULT));
         opened.add(frontEnd::kill);
         return frontEnd;

@@ -8,8 +8,10 @@ import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.Users;
 import io.quorate.admin.access.UsersText;
 import io.quorate.admin.wire.Role;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.FrontEndContext.ClientCertificates;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvFrontEnd;
@@ -187,7 +189,9 @@ class AccessTableTest {
                                 ClientCertificates.OPTIONAL,
                                 1 << 20,
                                 gate.before(protocol, service, Optional.of(service)),
-                                true));
+                                true,
+                                Optional.empty(),
+                                ClientBudget.of(FrontEndLimits.DEFAULT)));
     }
 
     /** The outcome of each call, by the name of its method. */

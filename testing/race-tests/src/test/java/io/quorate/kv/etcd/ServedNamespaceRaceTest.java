@@ -13,7 +13,9 @@ import io.quorate.kv.etcd.store.StoreSettings;
 import io.quorate.kv.fake.RecordingCall;
 import io.quorate.kv.fake.StubEtcdStore;
 import io.quorate.kv.fake.StubNode;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.races.Planted;
@@ -34,7 +36,8 @@ class ServedNamespaceRaceTest {
                     1 << 20,
                     null,
                     false,
-                    Optional.of(node));
+                    Optional.of(node),
+                    ClientBudget.of(FrontEndLimits.DEFAULT));
     private final EtcdServices ofDefault =
             new EtcdServices(node, new Store(), () -> SpooledReply.NONE, "3.5.0", false);
 
