@@ -42,11 +42,6 @@ public final class Users implements UserLookup {
         }
     }
 
-    /** Whether a line without a namespace names this user. */
-    public boolean has(String name) {
-        return has(name, Optional.empty());
-    }
-
     /** Whether a line names this user and this namespace. */
     public boolean has(String name, Optional<String> namespace) {
         return Stream.concat(tokens.getOrDefault(name, List.of()).stream(), certificates.stream())

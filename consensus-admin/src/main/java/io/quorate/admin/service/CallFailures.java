@@ -57,11 +57,6 @@ public final class CallFailures {
     private final Function<Member, String> clientAddress;
     private final Supplier<Optional<String>> whyNobodyLeads;
 
-    /** Creates a mapping that does not explain why there is no leader. */
-    public CallFailures(Function<Member, String> clientAddress) {
-        this(clientAddress, Optional::empty);
-    }
-
     /**
      * Creates the mapping for the clients of one protocol.
      *

@@ -43,7 +43,7 @@ final class EtcdFrontEnd extends StoreFrontEnd implements SharedFrontEnd {
         this.services =
                 new EtcdServices(node, store, spool, settings.version(), context.tls().isPresent());
         this.namespaces = new Namespaces(services, context.budget(), spool, node);
-        this.server = GrpcFrontEnd.serveAsHost(context, api(Optional.empty()));
+        this.server = GrpcFrontEnd.serve(context, api(Optional.empty()));
     }
 
     private EtcdGrpcApi api(Optional<String> namespace) {

@@ -86,16 +86,7 @@ public final class GrpcFrontEnd implements PortHost {
     }
 
     /** Binds the context's address, and starts to serve an API. */
-    public static KvFrontEnd serve(FrontEndContext context, GrpcApi api) {
-        return serveAsHost(context, api);
-    }
-
-    /**
-     * As {@link #serve}, for an API that opens further ports. Internal.
-     *
-     * @hidden
-     */
-    public static GrpcFrontEnd serveAsHost(FrontEndContext context, GrpcApi api) {
+    public static GrpcFrontEnd serve(FrontEndContext context, GrpcApi api) {
         return new GrpcFrontEnd(context, context.budget(), api);
     }
 

@@ -89,14 +89,10 @@ public final class ServedConnection {
      * the share holds memory, the whole connection is closed, since that is the only way to make
      * gRPC free unread replies.
      *
+     * @param limit the memory of the node, or of a namespace
      * @param waitsForClient whether the call is waiting for the client; if not, a stall does not
      *     close the connection
      */
-    public BufferLimit.Share openShare(BooleanSupplier waitsForClient) {
-        return openShare(buffers, waitsForClient);
-    }
-
-    /** As {@link #openShare(BooleanSupplier)}, of the memory of a namespace. */
     public BufferLimit.Share openShare(BufferLimit limit, BooleanSupplier waitsForClient) {
         return limit.open(() -> {
             if (waitsForClient.getAsBoolean()) {

@@ -1,7 +1,6 @@
 package io.quorate.kv.program;
 
 import io.quorate.api.Bytes;
-import io.quorate.kv.KeyRange;
 import io.quorate.kv.RangeQuery;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,14 +36,6 @@ public record KeyRanges(List<Bytes> bounds) {
     /** The keys from {@code begin} up to {@code end}, which must be above it. */
     public static KeyRanges of(Bytes begin, Optional<Bytes> end) {
         return new KeyRanges(end.map(last -> List.of(begin, last)).orElse(List.of(begin)));
-    }
-
-    public static KeyRanges ofKey(Bytes key) {
-        return of(key, Optional.of(KeyRange.after(key)));
-    }
-
-    public static KeyRanges ofPrefix(Bytes prefix) {
-        return of(prefix, RangeQuery.afterPrefix(prefix));
     }
 
     /** Unites by halves, since each union takes time for all ranges so far. */

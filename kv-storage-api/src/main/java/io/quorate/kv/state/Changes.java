@@ -73,11 +73,6 @@ final class Changes {
         boolean entry(Bytes key, Bytes value);
     }
 
-    /** Visits the entries of a range in ascending order. */
-    void forEach(KeyRange range, Visitor visitor) {
-        forEach(range, false, visitor);
-    }
-
     void forEach(KeyRange range, boolean reverse, Visitor visitor) {
         Long incarnation = deferringIncarnation(range.columnFamily());
         if (incarnation == null) {

@@ -3,6 +3,7 @@ package io.quorate.kv.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.kv.RangeQuery;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -52,7 +53,7 @@ class KeyRangesTest {
 
     @Test
     void prefixCoversLongerOnesAndNoShorter() {
-        KeyRanges shop = KeyRanges.ofPrefix(Bytes.utf8("shop/"));
+        KeyRanges shop = KeyRanges.of(Bytes.utf8("shop/"), RangeQuery.afterPrefix(Bytes.utf8("shop/")));
         assertThat(shop.coversPrefix(Bytes.utf8("shop/"))).isTrue();
         assertThat(shop.coversPrefix(Bytes.utf8("shop/a"))).isTrue();
         assertThat(shop.coversPrefix(Bytes.utf8("shop"))).isFalse();

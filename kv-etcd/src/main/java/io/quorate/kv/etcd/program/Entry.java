@@ -26,10 +26,6 @@ public record Entry(
         return OVERHEAD_BYTES + key.size() + value.size();
     }
 
-    Entry withValue(Bytes other) {
-        return new Entry(key, createRevision, modRevision, version, lease, other);
-    }
-
     void write(Encoder out) {
         out.bytes(key)
                 .number(createRevision)

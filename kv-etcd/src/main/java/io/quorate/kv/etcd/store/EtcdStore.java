@@ -98,20 +98,12 @@ public interface EtcdStore extends AutoCloseable {
         return put(request, sender, SpooledReply.NONE);
     }
 
-    default CompletableFuture<PutResponse> put(PutRequest request) {
-        return put(request, PATIENT);
-    }
-
     CompletableFuture<DeleteRangeResponse> deleteRange(
             DeleteRangeRequest request, Sender sender, SpooledReply spooled);
 
     default CompletableFuture<DeleteRangeResponse> deleteRange(
             DeleteRangeRequest request, Sender sender) {
         return deleteRange(request, sender, SpooledReply.NONE);
-    }
-
-    default CompletableFuture<DeleteRangeResponse> deleteRange(DeleteRangeRequest request) {
-        return deleteRange(request, PATIENT);
     }
 
     CompletableFuture<TxnResponse> txn(TxnRequest request, Sender sender, SpooledReply spooled);
@@ -126,10 +118,6 @@ public interface EtcdStore extends AutoCloseable {
 
     CompletableFuture<CompactionResponse> compact(CompactionRequest request, Sender sender);
 
-    default CompletableFuture<CompactionResponse> compact(CompactionRequest request) {
-        return compact(request, PATIENT);
-    }
-
     /**
      * Frees all that was compacted, even by the newest revision. It then waits a moment for the
      * node to notice, unless it has space already.
@@ -138,39 +126,17 @@ public interface EtcdStore extends AutoCloseable {
 
     CompletableFuture<LeaseGrantResponse> leaseGrant(LeaseGrantRequest request, Sender sender);
 
-    default CompletableFuture<LeaseGrantResponse> leaseGrant(LeaseGrantRequest request) {
-        return leaseGrant(request, PATIENT);
-    }
-
     CompletableFuture<LeaseRevokeResponse> leaseRevoke(LeaseRevokeRequest request, Sender sender);
-
-    default CompletableFuture<LeaseRevokeResponse> leaseRevoke(LeaseRevokeRequest request) {
-        return leaseRevoke(request, PATIENT);
-    }
 
     /** Renews a lease once. Renewals complete in the order of their calls. */
     CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(
             LeaseKeepAliveRequest request, Sender sender);
 
-    default CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(
-            LeaseKeepAliveRequest request) {
-        return leaseKeepAlive(request, PATIENT);
-    }
-
     CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(
             LeaseTimeToLiveRequest request, Sender sender, SpooledReply spooled);
 
-    default CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(
-            LeaseTimeToLiveRequest request) {
-        return leaseTimeToLive(request, PATIENT, SpooledReply.NONE);
-    }
-
     CompletableFuture<LeaseLeasesResponse> leaseLeases(
             LeaseLeasesRequest request, Sender sender, SpooledReply spooled);
-
-    default CompletableFuture<LeaseLeasesResponse> leaseLeases(LeaseLeasesRequest request) {
-        return leaseLeases(request, PATIENT, SpooledReply.NONE);
-    }
 
     /** Opens a stream of watches, which the caller must close. */
     WatchStream watch(WatchSink sink);

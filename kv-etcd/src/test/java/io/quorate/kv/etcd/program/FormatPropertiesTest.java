@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvException;
+import io.quorate.kv.RangeQuery;
 import io.quorate.kv.program.KeyRanges;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -97,7 +98,7 @@ class FormatPropertiesTest {
         if (type == Request.Restricted.class) {
             return new Request.Restricted(
                     Bytes.utf8("user"),
-                    KeyRanges.ofPrefix(any(Bytes.class, random)),
+                    withPrefix(any(Bytes.class, random)),
                     any(Request.Revoke.class, random));
         }
         RecordComponent[] components = type.getRecordComponents();
@@ -136,5 +137,9 @@ class FormatPropertiesTest {
 
     private static <T> T oneOf(T[] choices, Random random) {
         return choices[random.nextInt(choices.length)];
+    }
+
+    private static KeyRanges withPrefix(Bytes prefix) {
+        return KeyRanges.of(prefix, RangeQuery.afterPrefix(prefix));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.ProgramCall;
+import io.quorate.kv.RangeQuery;
 import io.quorate.kv.program.KeyRanges;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.Programs;
@@ -155,7 +156,7 @@ class FormatsTest {
     @Test
     void version1RefusesARestrictedRequest() {
         Request restricted =
-                new Request.Restricted(A, KeyRanges.ofPrefix(B), new Request.Grant(1, 60));
+                new Request.Restricted(A, KeyRanges.of(B, RangeQuery.afterPrefix(B)), new Request.Grant(1, 60));
         assertThat(Request.decodeAll(restricted.encode())).containsExactly(restricted);
         assertThatThrownBy(() -> call(EtcdProgram.WRITE, restricted.encode()))
                 .hasMessageContaining("cannot read this call");

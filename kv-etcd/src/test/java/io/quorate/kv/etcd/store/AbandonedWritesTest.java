@@ -45,7 +45,7 @@ class AbandonedWritesTest {
         node.put("kept", "first");
         loseLeader();
         var dropped = node.store.put(putOf("dropped", "v").build(), hasGivenUp::get);
-        var kept = node.store.put(putOf("kept", "second").setPrevKv(true).build());
+        var kept = node.store.put(putOf("kept", "second").setPrevKv(true).build(), EtcdStore.PATIENT);
 
         giveUpAndElect();
 
@@ -104,7 +104,7 @@ class AbandonedWritesTest {
     @Test
     void writeThatWaitsBehindAnotherBatchIsDropped() {
         loseLeader();
-        var kept = node.store.put(putOf("kept", "v").build());
+        var kept = node.store.put(putOf("kept", "v").build(), EtcdStore.PATIENT);
         node.settle();
         node.store.put(putOf("dropped", "v").build(), hasGivenUp::get);
 

@@ -85,22 +85,22 @@ class KvTest {
 
     @Test
     void invalidRequestsGetTheErrorsThatClientsKnow() {
-        assertInvalid(store.put(putOf("", "v").build()), "key is not provided");
+        assertInvalid(store.put(putOf("", "v").build(), EtcdStore.PATIENT), "key is not provided");
         assertInvalid(store.range(RangeRequest.getDefaultInstance()), "key is not provided");
         assertInvalid(
-                store.deleteRange(DeleteRangeRequest.getDefaultInstance()), "key is not provided");
-        assertInvalid(store.put(putOf("k", "v").setIgnoreValue(true).build()), "value is provided");
+                store.deleteRange(DeleteRangeRequest.getDefaultInstance(), EtcdStore.PATIENT), "key is not provided");
+        assertInvalid(store.put(putOf("k", "v").setIgnoreValue(true).build(), EtcdStore.PATIENT), "value is provided");
         assertInvalid(
-                store.put(putOf("k", "").setIgnoreLease(true).setLease(1).build()),
+                store.put(putOf("k", "").setIgnoreLease(true).setLease(1).build(), EtcdStore.PATIENT),
                 "lease is provided");
-        assertInvalid(store.put(putOf("k", "").setIgnoreValue(true).build()), "key not found");
+        assertInvalid(store.put(putOf("k", "").setIgnoreValue(true).build(), EtcdStore.PATIENT), "key not found");
         assertInvalid(store.range(prefix("k").setSortOrderValue(9).build()), "invalid sort option");
-        assertInvalid(store.put(putOf("k", "v".repeat(3 << 19)).build()), "request is too large");
+        assertInvalid(store.put(putOf("k", "v".repeat(3 << 19)).build(), EtcdStore.PATIENT), "request is too large");
         assertInvalid(
-                store.put(putOf("k".repeat(65_537), "").build()),
+                store.put(putOf("k".repeat(65_537), "").build(), EtcdStore.PATIENT),
                 "key is too large: it has 65537 bytes, and may have 65536");
         assertRefused(
-                store.put(putOf("k", "v").setLease(1).build()),
+                store.put(putOf("k", "v").setLease(1).build(), EtcdStore.PATIENT),
                 EtcdException.Code.NOT_FOUND,
                 "requested lease not found");
         assertRefused(
@@ -162,7 +162,7 @@ class KvTest {
     @Test
     void writesThatWaitTogetherShareACallAndGetARevisionEach() {
         List<CompletableFuture<PutResponse>> puts =
-                IntStream.range(0, 200).mapToObj(i -> store.put(putOf("k", "v").build())).toList();
+                IntStream.range(0, 200).mapToObj(i -> store.put(putOf("k", "v").build(), EtcdStore.PATIENT)).toList();
 
         assertThat(puts.stream().map(put -> node.await(put).getHeader().getRevision()))
                 .containsExactlyElementsOf(LongStream.rangeClosed(2, 201).boxed().toList());
@@ -254,7 +254,7 @@ class KvTest {
         assertThat(node.count("k/")).isEqualTo(20_000);
         long firstCount = node.querySteps;
 
-        node.await(store.deleteRange(deletionOf("k/00123").build()));
+        node.await(store.deleteRange(deletionOf("k/00123").build(), EtcdStore.PATIENT));
         node.put("k/0015000x", "v");
         node.put("k/0015001", "again");
         node.put("other", "v");
@@ -269,7 +269,7 @@ class KvTest {
         List<String> values = new ArrayList<>(List.of("", ""));
         for (int i = 0; i < 300; i++) {
             if (i % 70 == 69) {
-                node.await(store.deleteRange(deletionOf("k").build()));
+                node.await(store.deleteRange(deletionOf("k").build(), EtcdStore.PATIENT));
                 values.add("");
             }
             node.put("k", "v" + i);
@@ -300,8 +300,8 @@ class KvTest {
         node.callStepsMax = 0;
 
         CompletableFuture<DeleteRangeResponse> deletion =
-                store.deleteRange(deletionOf("k/").build());
-        CompletableFuture<PutResponse> later = store.put(putOf("z", "v").build());
+                store.deleteRange(deletionOf("k/").build(), EtcdStore.PATIENT);
+        CompletableFuture<PutResponse> later = store.put(putOf("z", "v").build(), EtcdStore.PATIENT);
 
         assertThat(node.await(deletion).getDeleted()).isEqualTo(30_000);
         assertThat(node.await(deletion).getHeader().getRevision()).isEqualTo(revision + 1);
@@ -336,7 +336,7 @@ class KvTest {
     @Test
     void transactionGetsTheRevisionOfAKeyThatALaterStepDeletes() {
         node.fill("k/", 30_000, "v", 0);
-        node.await(store.deleteRange(deletionOf("k/").build()));
+        node.await(store.deleteRange(deletionOf("k/").build(), EtcdStore.PATIENT));
         long revision = node.put("k/z", "v");
 
         assertThat(node.await(txn(delete("k/"))).getHeader().getRevision()).isEqualTo(revision + 1);
@@ -395,13 +395,13 @@ class KvTest {
     void abandonedRequestsCountUntilTheyHaveRun() {
         VirtualNode small = new VirtualNode(StoreSettings.DEFAULT, 1 << 20);
         PutRequest put = putOf("k", "v".repeat(100_000)).build();
-        IntStream.range(0, 10).forEach(i -> small.store.put(put).cancel(false));
+        IntStream.range(0, 10).forEach(i -> small.store.put(put, EtcdStore.PATIENT).cancel(false));
 
-        assertThatThrownBy(() -> small.await(small.store.put(put)))
+        assertThatThrownBy(() -> small.await(small.store.put(put, EtcdStore.PATIENT)))
                 .hasMessage("etcdserver: too many requests");
-        assertThat(small.await(small.store.put(put)).getHeader().getRevision()).isEqualTo(12);
+        assertThat(small.await(small.store.put(put, EtcdStore.PATIENT)).getHeader().getRevision()).isEqualTo(12);
         small.writeFailure = KvFailure.answer(KvErrorCode.DISK_FULL, "", false);
-        assertThatThrownBy(() -> small.await(small.store.put(put)))
+        assertThatThrownBy(() -> small.await(small.store.put(put, EtcdStore.PATIENT)))
                 .hasMessageContaining("space exceeded");
         assertThat(small.buffers.heldBytes()).isZero();
     }
@@ -412,7 +412,7 @@ class KvTest {
         long rows = node.rows();
         node.fill("k/", 10_000, "first", 0);
         node.fill("k/", 10_000, "second", 0);
-        node.await(store.deleteRange(deletionOf("k/").build()));
+        node.await(store.deleteRange(deletionOf("k/").build(), EtcdStore.PATIENT));
         node.callStepsMax = 0;
 
         node.compact(node.put("b", "v"));

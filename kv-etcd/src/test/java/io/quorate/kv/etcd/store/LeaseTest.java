@@ -28,13 +28,16 @@ class LeaseTest {
     private LeaseTimeToLiveResponse inspect(long id) {
         return node.await(
                 node.store.leaseTimeToLive(
-                        LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true).build()));
+                        LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true).build(),
+                        EtcdStore.PATIENT,
+                        SpooledReply.NONE));
     }
 
     private long renew(long id) {
         return node.await(
                         node.store.leaseKeepAlive(
-                                LeaseKeepAliveRequest.newBuilder().setID(id).build()))
+                                LeaseKeepAliveRequest.newBuilder().setID(id).build(),
+                                EtcdStore.PATIENT))
                 .getTTL();
     }
 
@@ -140,12 +143,12 @@ class LeaseTest {
         List<Long> ids =
                 LongStream.rangeClosed(-10_000, 10_000).filter(id -> id != 0).boxed().toList();
         ids.forEach(id ->
-                node.store.leaseGrant(LeaseGrantRequest.newBuilder().setID(id).setTTL(5).build()));
+                node.store.leaseGrant(LeaseGrantRequest.newBuilder().setID(id).setTTL(5).build(), EtcdStore.PATIENT));
         node.pass(Duration.ofSeconds(4));
         node.writeCalls = 0;
 
         ids.forEach(id ->
-                node.store.leaseKeepAlive(LeaseKeepAliveRequest.newBuilder().setID(id).build()));
+                node.store.leaseKeepAlive(LeaseKeepAliveRequest.newBuilder().setID(id).build(), EtcdStore.PATIENT));
         node.pass(Duration.ofSeconds(4));
 
         assertThat(node.writeCalls).isLessThan(20);
@@ -153,7 +156,9 @@ class LeaseTest {
                         node
                                 .await(
                                         node.store.leaseLeases(
-                                                LeaseLeasesRequest.getDefaultInstance()))
+                                                LeaseLeasesRequest.getDefaultInstance(),
+                                                EtcdStore.PATIENT,
+                                                SpooledReply.NONE))
                                 .getLeasesList()
                                 .stream()
                                 .map(LeaseStatus::getID)

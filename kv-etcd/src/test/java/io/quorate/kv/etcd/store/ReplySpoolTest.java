@@ -218,7 +218,7 @@ class ReplySpoolTest {
         node.settle();
 
         long before = node.put("k/a", "");
-        node.await(node.store.deleteRange(VirtualNode.deletionOf("k/0").build()));
+        node.await(node.store.deleteRange(VirtualNode.deletionOf("k/0").build(), EtcdStore.PATIENT));
         node.put("k/b", "");
         node.pass(Duration.ofSeconds(1));
 

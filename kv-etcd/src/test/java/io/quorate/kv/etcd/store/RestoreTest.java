@@ -135,7 +135,7 @@ class RestoreTest {
         old.fill("k/", 10_000, "v", 0);
         List<Backup> backups = new ArrayList<>();
         old.afterCall = () -> backups.add(old.driver.backUp());
-        old.await(old.store.deleteRange(deletionOf("k/").build()));
+        old.await(old.store.deleteRange(deletionOf("k/").build(), EtcdStore.PATIENT));
         old.afterCall = () -> {};
         long lost = putOften(old);
 

@@ -95,7 +95,7 @@ class StoreImportTest {
     void storeMustHaveNoKeysAndIsEmptyAgainAfterAnAbort() {
         node.put("k", "v");
         assertThatThrownBy(this::begin).hasMessageContaining("needs an empty one");
-        node.await(node.store.deleteRange(VirtualNode.deletionOf("k").build()));
+        node.await(node.store.deleteRange(VirtualNode.deletionOf("k").build(), EtcdStore.PATIENT));
 
         StoreImport copy = begin();
         copy.addKeys(List.of(key("k1", 7, 0)));

@@ -86,7 +86,8 @@ class TenantsTest {
         IntStream.rangeClosed(1, 1_100)
                 .forEach(id ->
                         served.node.store.leaseGrant(
-                                LeaseGrantRequest.newBuilder().setID(id).setTTL(600).build()));
+                                LeaseGrantRequest.newBuilder().setID(id).setTTL(600).build(),
+                                EtcdStore.PATIENT));
         call("a", "LeaseGrant", "ID:2000 TTL:600");
         assertThat(call("a", "LeaseLeases", "")).containsOnlyOnce("ID").contains("ID: 2000");
     }

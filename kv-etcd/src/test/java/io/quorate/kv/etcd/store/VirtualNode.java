@@ -141,7 +141,7 @@ final class VirtualNode implements PartialNode, KvService, CallLoop {
     }
 
     long put(String key, String value) {
-        return await(store.put(putOf(key, value).build())).getHeader().getRevision();
+        return await(store.put(putOf(key, value).build(), EtcdStore.PATIENT)).getHeader().getRevision();
     }
 
     /** Puts numbered keys, in transactions of 100. */
@@ -165,7 +165,7 @@ final class VirtualNode implements PartialNode, KvService, CallLoop {
     }
 
     long grant(long seconds) {
-        return await(store.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(seconds).build()))
+        return await(store.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(seconds).build(), EtcdStore.PATIENT))
                 .getID();
     }
 
@@ -175,7 +175,8 @@ final class VirtualNode implements PartialNode, KvService, CallLoop {
                         CompactionRequest.newBuilder()
                                 .setRevision(revision)
                                 .setPhysical(true)
-                                .build()));
+                                .build(),
+                        EtcdStore.PATIENT));
     }
 
     /** The number of rows in the program's tables. */

@@ -75,7 +75,7 @@ class WatchTest {
 
         node.put("b", "unwatched");
         node.put("a", "new");
-        node.await(node.store.deleteRange(VirtualNode.deletionOf("a").build()));
+        node.await(node.store.deleteRange(VirtualNode.deletionOf("a").build(), EtcdStore.PATIENT));
 
         assertThat(client.events())
                 .map(event ->
@@ -134,7 +134,7 @@ class WatchTest {
         RecordedStream split =
                 new RecordedStream(node).watch(ofPrefix("k").setPrevKv(true).setFragment(true));
 
-        node.await(node.store.deleteRange(VirtualNode.deletionOf("k").build()));
+        node.await(node.store.deleteRange(VirtualNode.deletionOf("k").build(), EtcdStore.PATIENT));
 
         assertThat(whole.last().getEventsCount()).isEqualTo(5);
         assertThat(split.events()).isEqualTo(whole.events());
@@ -151,7 +151,7 @@ class WatchTest {
         RecordedStream one = new RecordedStream(small).watch(ofKey("k0").setPrevKv(true));
 
         long revision =
-                small.await(small.store.deleteRange(VirtualNode.deletionOf("k").build()))
+                small.await(small.store.deleteRange(VirtualNode.deletionOf("k").build(), EtcdStore.PATIENT))
                         .getHeader()
                         .getRevision();
 
@@ -381,7 +381,7 @@ class WatchTest {
     void defragmentationFreesTheLastDeletionAndKeepsWatches() {
         node.put("a", "old");
         RecordedStream client = new RecordedStream(node).watch(ofKey("a"));
-        node.await(node.store.deleteRange(VirtualNode.deletionOf("a").build()));
+        node.await(node.store.deleteRange(VirtualNode.deletionOf("a").build(), EtcdStore.PATIENT));
         node.await(node.store.defragment(() -> false));
         assertThat(node.range(VirtualNode.prefix("a").setRevision(2)).getCount())
                 .as("what is not compacted")

@@ -17,10 +17,6 @@ public final class CallerRights {
         this.caller = caller;
     }
 
-    public KvCaller caller() {
-        return caller;
-    }
-
     public Rights get() {
         // Read first, so that a change during the lookup causes another one.
         long generation = access.generation();

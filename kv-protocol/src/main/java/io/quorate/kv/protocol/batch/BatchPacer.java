@@ -48,18 +48,12 @@ public final class BatchPacer {
 
     private boolean isGapTimed;
 
-    /** Creates an idle pacer, which has one batch in flight at a time. */
-    public BatchPacer(CallLoop loop, BooleanSupplier sender) {
-        this(loop, sender, () -> false);
-    }
-
     /**
-     * Internal. Creates an idle pacer whose batches may overlap.
+     * Creates an idle pacer whose batches may overlap.
      *
      * @param sender sends the waiting requests, and returns whether there were any. If so, {@link
      *     #onBatchDone} must follow
      * @param mayOverlap whether a batch may be sent at present while others are in flight
-     * @hidden
      */
     public BatchPacer(CallLoop loop, BooleanSupplier sender, BooleanSupplier mayOverlap) {
         this.loop = loop;

@@ -111,18 +111,20 @@ final class Protos {
                             LeaseGrantRequest.newBuilder()
                                     .setID(grant.id())
                                     .setTTL(grant.seconds())
-                                    .build())
+                                    .build(),
+                            EtcdStore.PATIENT)
                     .thenApply(LeaseGrantResponse::getTTL);
         } else if (request instanceof Request.Renew renew) {
             return store.leaseKeepAlive(
-                            LeaseKeepAliveRequest.newBuilder().setID(renew.id()).build())
+                            LeaseKeepAliveRequest.newBuilder().setID(renew.id()).build(),
+                            EtcdStore.PATIENT)
                     .thenApply(LeaseKeepAliveResponse::getTTL);
         } else if (request instanceof Request.Revoke revoke) {
-            return store.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(revoke.id()).build())
+            return store.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(revoke.id()).build(), EtcdStore.PATIENT)
                     .thenApply(done -> 0L);
         }
         long revision = ((Request.Compact) request).revision();
-        return store.compact(CompactionRequest.newBuilder().setRevision(revision).build())
+        return store.compact(CompactionRequest.newBuilder().setRevision(revision).build(), EtcdStore.PATIENT)
                 .thenApply(done -> 0L);
     }
 
@@ -131,9 +133,9 @@ final class Protos {
         return switch (op.getRequestCase()) {
             case REQUEST_RANGE ->
                     store.range(op.getRequestRange()).thenApply(response::setResponseRange);
-            case REQUEST_PUT -> store.put(op.getRequestPut()).thenApply(response::setResponsePut);
+            case REQUEST_PUT -> store.put(op.getRequestPut(), EtcdStore.PATIENT).thenApply(response::setResponsePut);
             case REQUEST_DELETE_RANGE ->
-                    store.deleteRange(op.getRequestDeleteRange())
+                    store.deleteRange(op.getRequestDeleteRange(), EtcdStore.PATIENT)
                             .thenApply(response::setResponseDeleteRange);
             default -> store.txn(op.getRequestTxn()).thenApply(response::setResponseTxn);
         };

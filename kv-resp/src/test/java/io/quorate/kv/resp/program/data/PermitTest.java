@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvException;
+import io.quorate.kv.RangeQuery;
 import io.quorate.kv.program.KeyRanges;
 import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.resp.program.UnitBudget;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class PermitTest {
 
-    private static final KeyRanges READ = KeyRanges.ofPrefix(Text.bytes("read:"));
+    private static final KeyRanges READ = KeyRanges.of(Text.bytes("read:"), RangeQuery.afterPrefix(Text.bytes("read:")));
 
     /** As if a command had a key that {@link PermitCheck} does not know of. */
     @Test

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.quorate.api.Bytes;
 import io.quorate.fuzz.FuzzTarget;
 import io.quorate.kv.KvException;
+import io.quorate.kv.RangeQuery;
 import io.quorate.kv.etcd.store.GatewayClient;
 import io.quorate.kv.program.BatchProgram;
 import io.quorate.kv.program.CallLimits;
@@ -121,9 +122,9 @@ class EtcdFuzzTest extends FuzzTarget {
                 new Request.Renew(LEASE),
                 new Request.Inspect(LEASE, Optional.of(KEY)),
                 new Request.ListLeases(0),
-                new Request.Restricted(KEY, KeyRanges.ofPrefix(KEY), put(KEY, LEASE)),
+                new Request.Restricted(KEY, KeyRanges.of(KEY, RangeQuery.afterPrefix(KEY)), put(KEY, LEASE)),
                 new Request.Restricted(
-                        KEY, KeyRanges.ofPrefix(KEYS.key()), new Request.ListLeases(0)),
+                        KEY, KeyRanges.of(KEYS.key(), RangeQuery.afterPrefix(KEYS.key())), new Request.ListLeases(0)),
                 importOf(1));
     }
 
