@@ -114,7 +114,7 @@ record ServedNode(
     @Override
     public Path scratchFolder() {
         Path own = config.dataDirectory();
-        return Files.isDirectory(own) ? own : KvNode.super.scratchFolder();
+        return Files.isDirectory(own) ? own : Path.of(System.getProperty("java.io.tmpdir"));
     }
 
     @Override
