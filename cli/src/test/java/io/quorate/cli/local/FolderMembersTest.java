@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,18 +65,25 @@ class FolderMembersTest {
                   id=3
                   address = "localhost:7003"
 
+                [[cluster.members]]
+                id = 4
+                address = "localhost:7004"
                 [[ "cluster" . members ]]
                 id = "1"  # the first
                 address = 'localhost:7001'
 
                 # level = "debug"
                 """;
+        String inline =
+                IntStream.of(1, 3, 4)
+                        .mapToObj(id -> "{id = %d, address = 'localhost:700%d'}".formatted(id, id))
+                        .collect(Collectors.joining(", "));
         return Stream.of(
                 tables,
                 tables.replace("\n", "\r\n"),
                 "\uFEFF" + tables,
-                "[cluster]\nmembers = [{id = 1, address = \"localhost:7001\"}]\n",
-                "cluster.members = [\n  {id = 1, address = \"localhost:7001\"}, # ours\n]");
+                "[cluster]\nmembers = [" + inline + "]\n",
+                "cluster.members = [\n  " + inline + ", # ours\n]");
     }
 
     @ParameterizedTest
@@ -84,7 +93,7 @@ class FolderMembersTest {
 
         members.addLearner(TWO, Map.of("address", "localhost:7002"), "");
         assertThat(members.table(TWO).orElseThrow().votes()).isFalse();
-        members.follow(Membership.initial(List.of(voter(1), voter(2))), TWO);
+        members.follow(Membership.initial(List.of(voter(2))), TWO);
         assertThat(members.table(TWO).orElseThrow().votes()).isTrue();
 
         members.set(TWO, FolderMembers.Mark.REMOVED);
