@@ -24,7 +24,6 @@ public record TlsFiles(Optional<Path> certificate, Optional<Path> key, Optional<
      * Reads the files into a value that the caller can reload. A reload accepts a new certificate
      * only if it is valid.
      *
-     * @param wrap makes the value from the content of the files
      * @throws IllegalArgumentException if a file cannot be used; the message names it
      */
     public Reloadable<TlsContent> load() {
