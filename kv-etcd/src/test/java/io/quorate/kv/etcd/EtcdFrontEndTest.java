@@ -9,6 +9,7 @@ import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.ClientCalls;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
@@ -23,13 +24,14 @@ import io.quorate.kv.etcd.v3.PutResponse;
 import io.quorate.kv.etcd.v3.RangeResponse;
 import io.quorate.kv.etcd.v3.ResponseHeader;
 import io.quorate.kv.program.ProgramListener;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvNode;
 import io.quorate.kv.protocol.KvProtocol;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.ServingState;
 import io.quorate.kv.protocol.WriteObstacle;
@@ -68,7 +70,8 @@ class EtcdFrontEndTest {
                     throw new UnsupportedOperationException();
                 },
                 false,
-                Optional.of(node));
+                Optional.of(node),
+                ClientBudget.of(FrontEndLimits.DEFAULT));
     }
 
     private EtcdFrontEnd frontEnd(KvNode node) {
@@ -255,7 +258,7 @@ class EtcdFrontEndTest {
     }
 
     /** A node without users. */
-    private static class OpenNode implements KvNode {
+    private static class OpenNode implements PartialNode {
         volatile Optional<WriteObstacle> obstacle = Optional.empty();
 
         @Override
@@ -269,7 +272,7 @@ class EtcdFrontEndTest {
         }
 
         @Override
-        public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
+        public Optional<KvFailure> refusal(KvCaller caller, Role needed, String what) {
             return Optional.empty();
         }
 

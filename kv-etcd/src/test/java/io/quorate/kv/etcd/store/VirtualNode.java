@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvException;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
+import io.quorate.kv.etcd.PartialNode;
 import io.quorate.kv.etcd.program.EtcdProgram;
 import io.quorate.kv.etcd.program.StoredRows;
 import io.quorate.kv.etcd.v3.CompactionRequest;
@@ -27,8 +29,6 @@ import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
-import io.quorate.kv.protocol.KvNode;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.protocol.KvSink;
 import io.quorate.kv.protocol.KvStream;
@@ -56,7 +56,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /** A store on the real state machine in memory, with one thread and a clock that the test moves. */
-final class VirtualNode implements KvNode, KvService, CallLoop {
+final class VirtualNode implements PartialNode, KvService, CallLoop {
 
     private record Timer(long nanos, long sequence, FutureTask<?> task) {}
 
@@ -141,7 +141,7 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
     }
 
     long put(String key, String value) {
-        return await(store.put(putOf(key, value).build())).getHeader().getRevision();
+        return await(store.put(putOf(key, value).build(), EtcdStore.PATIENT)).getHeader().getRevision();
     }
 
     /** Puts numbered keys, in transactions of 100. */
@@ -165,7 +165,7 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
     }
 
     long grant(long seconds) {
-        return await(store.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(seconds).build()))
+        return await(store.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(seconds).build(), EtcdStore.PATIENT))
                 .getID();
     }
 
@@ -175,7 +175,8 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
                         CompactionRequest.newBuilder()
                                 .setRevision(revision)
                                 .setPhysical(true)
-                                .build()));
+                                .build(),
+                        EtcdStore.PATIENT));
     }
 
     /** The number of rows in the program's tables. */
@@ -357,7 +358,7 @@ final class VirtualNode implements KvNode, KvService, CallLoop {
     }
 
     @Override
-    public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
+    public Optional<KvFailure> refusal(KvCaller caller, Role needed, String what) {
         return Optional.empty();
     }
 

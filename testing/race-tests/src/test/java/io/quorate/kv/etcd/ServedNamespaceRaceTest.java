@@ -4,6 +4,7 @@ import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
+import io.quorate.admin.wire.Role;
 import io.quorate.kv.etcd.service.EtcdMethod;
 import io.quorate.kv.etcd.service.EtcdServices;
 import io.quorate.kv.etcd.store.ReplySpool;
@@ -12,10 +13,11 @@ import io.quorate.kv.etcd.store.StoreSettings;
 import io.quorate.kv.fake.RecordingCall;
 import io.quorate.kv.fake.StubEtcdStore;
 import io.quorate.kv.fake.StubNode;
+import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.kv.protocol.FrontEndLimits;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
-import io.quorate.kv.protocol.KvRole;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import java.util.Optional;
@@ -34,7 +36,8 @@ class ServedNamespaceRaceTest {
                     1 << 20,
                     null,
                     false,
-                    Optional.of(node));
+                    Optional.of(node),
+                    ClientBudget.of(FrontEndLimits.DEFAULT));
     private final EtcdServices ofDefault =
             new EtcdServices(node, new Store(), () -> SpooledReply.NONE, "3.5.0", false);
 
@@ -83,7 +86,7 @@ class ServedNamespaceRaceTest {
         }
 
         @Override
-        public Optional<KvFailure> refusal(KvCaller caller, KvRole needed, String what) {
+        public Optional<KvFailure> refusal(KvCaller caller, Role needed, String what) {
             return Optional.empty();
         }
     }
