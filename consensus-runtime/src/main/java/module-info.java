@@ -47,6 +47,7 @@ module io.quorate.runtime {
     opens io.quorate.runtime.forward;
     opens io.quorate.runtime.group;
     opens io.quorate.runtime.history;
+    opens io.quorate.runtime.housekeeping;
     opens io.quorate.runtime.peer;
     opens io.quorate.runtime.placement;
     opens io.quorate.runtime.rejoin;

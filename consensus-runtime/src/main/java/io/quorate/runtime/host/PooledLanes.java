@@ -5,17 +5,29 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Lanes on threads that they share with other lanes. */
-final class PooledLanes implements Lanes {
+/**
+ * Lanes on threads that they share with other lanes. Internal.
+ *
+ * @hidden
+ */
+public final class PooledLanes implements Lanes {
     private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Runs a task on the loop lane after a delay. */
-    interface Timer {
+    /**
+     * Runs a task on the loop lane after a delay. Internal.
+     *
+     * @hidden
+     */
+    public interface Timer {
         void loopAfter(long delayNanos, Runnable task);
     }
 
-    /** The threads of the three lanes beside the loop. */
-    record Pools(Executor apply, Executor storage, Executor background) {}
+    /**
+     * The threads of the three lanes beside the loop. Internal.
+     *
+     * @hidden
+     */
+    public record Pools(Executor apply, Executor storage, Executor background) {}
 
     private final SerialLane loop;
     private final Timer timer;
@@ -28,7 +40,9 @@ final class PooledLanes implements Lanes {
     /**
      * @param onClosed runs at the end of each call of {@link #close}
      */
-    PooledLanes(SerialLane loop, Timer timer, Pools pools, Runnable onClosed) {
+    // Internal, like the types that it names.
+    @SuppressWarnings("exports")
+    public PooledLanes(SerialLane loop, Timer timer, Pools pools, Runnable onClosed) {
         this.loop = loop;
         this.timer = timer;
         this.applyLane = new SerialLane(pools.apply());

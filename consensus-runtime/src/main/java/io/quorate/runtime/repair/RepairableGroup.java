@@ -18,7 +18,7 @@ import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
-import io.quorate.runtime.host.Housekeeping;
+import io.quorate.runtime.housekeeping.Housekeeping;
 import io.quorate.runtime.storage.DamagedStorage;
 import io.quorate.runtime.storage.RepairableStorage;
 import io.quorate.runtime.storage.WalStorageProvider;
@@ -58,8 +58,13 @@ public final class RepairableGroup {
     private @Nullable RepairableStorage opened;
 
     /**
+     * Internal.
+     *
      * @param context as for {@link StoredGroup#open}
+     * @hidden
      */
+    // Internal, like the types that it names.
+    @SuppressWarnings("exports")
     public RepairableGroup(
             StorageContext context, int group, Engines engines, Housekeeping housekeeping) {
         this.housekeeping = housekeeping;

@@ -29,7 +29,7 @@ import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.history.RestoreNotice;
-import io.quorate.runtime.host.Housekeeping;
+import io.quorate.runtime.housekeeping.Housekeeping;
 import io.quorate.runtime.rejoin.RejoinHost;
 import io.quorate.runtime.start.Opening;
 import io.quorate.runtime.start.ReplicaStart;

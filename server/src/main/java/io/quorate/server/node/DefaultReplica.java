@@ -15,7 +15,7 @@ import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.history.HistoryGate;
-import io.quorate.runtime.host.Housekeeping;
+import io.quorate.runtime.housekeeping.Housekeeping;
 import io.quorate.runtime.start.Opening;
 import io.quorate.server.access.Gate;
 import io.quorate.server.backup.NodeBackups;

@@ -19,7 +19,7 @@ import io.quorate.kv.KvStoreProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.history.FirstEngine;
-import io.quorate.runtime.host.Housekeeping;
+import io.quorate.runtime.housekeeping.Housekeeping;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;

@@ -11,7 +11,7 @@ import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
-import io.quorate.runtime.host.Housekeeping;
+import io.quorate.runtime.housekeeping.Housekeeping;
 import io.quorate.runtime.repair.RepairableGroup;
 import io.quorate.runtime.start.ReplicaStart;
 import io.quorate.server.config.DeploymentMode;

@@ -1,7 +1,9 @@
-package io.quorate.runtime.host;
+package io.quorate.runtime.housekeeping;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.support.ThreadSet;
+import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.PooledLanes;
 import io.quorate.runtime.host.thread.SerialLane;
 import io.quorate.runtime.host.thread.WorkerPool;
 import java.time.Duration;
@@ -13,12 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One pool and one timer for the work of a node that no command waits for: hellos, calls between
- * peers, operations, changes of the engine, and the scrub. Thread-safe. Internal.
+ * peers, operations, changes of the engine, and the scrub. Thread-safe.
  *
  * <p>Any task may block. The pool then grows, so that a hung disk does not stop the hellos. The
  * threads end when the last of their lanes is closed, so the pool itself needs no closing.
- *
- * @hidden
  */
 public final class Housekeeping {
 

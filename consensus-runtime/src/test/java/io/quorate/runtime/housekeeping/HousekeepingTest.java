@@ -1,8 +1,9 @@
-package io.quorate.runtime.host;
+package io.quorate.runtime.housekeeping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
+import io.quorate.runtime.host.Lanes;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
