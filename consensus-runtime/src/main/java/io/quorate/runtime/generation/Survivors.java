@@ -16,11 +16,9 @@ import io.quorate.runtime.generation.GenerationMachine.Closing;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.Incarnations;
 import io.quorate.runtime.storage.DamagedStorageView;
-import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -147,21 +145,6 @@ public final class Survivors {
     /** The engine that served the group last; empty if there is no storage. */
     public Optional<String> engine() {
         return Optional.ofNullable(generations.lastEntry()).map(last -> last.getValue().engine());
-    }
-
-    /**
-     * Restores the newest of the {@link #snapshots}, if it is ahead of the state.
-     *
-     * @param state empty, or the state of one of the nodes
-     */
-    public void restoreNewestSnapshot(StateMachine state) throws IOException {
-        Optional<SurvivingState> newest =
-                snapshots().stream()
-                        .filter(snapshot -> snapshot.position() > state.lastApplied())
-                        .max(Comparator.comparingLong(SurvivingState::position));
-        if (newest.isPresent()) {
-            newest.get().loader().loadInto(state);
-        }
     }
 
     /** Whether an empty state may not be the one before position 1, as with a state on disk. */

@@ -10,7 +10,6 @@ import io.quorate.api.Transport;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.repair.GapRepair;
 import io.quorate.runtime.repair.LogGaps;
-import io.quorate.runtime.repair.Repair;
 import io.quorate.runtime.repair.RepairLink;
 import io.quorate.runtime.repair.Scrubber;
 import io.quorate.runtime.storage.DamagedStorage;
@@ -98,48 +97,6 @@ public final class SharedRepair {
         logs.listings()
                 .forEach((log, records) -> kept.put(log, DamagedStorage.Replacement.of(records)));
         storage.replace(kept, logs::isKept);
-    }
-
-    /**
-     * Creates a repair of all groups at once, for a node that has not started. Prefer {@link
-     * #confine}, with which no group waits for another.
-     *
-     * @param transport a transport that only the repair uses
-     */
-    public static Repair ofLog(
-            DamagedStorage storage,
-            ReplicaRuntime.NodePlan plan,
-            NodeEnvironment environment,
-            Transport transport) {
-        CatalogContents catalog = new CatalogContents();
-        storage.outlines(SharedStorage.CATALOG).forEach(catalog::apply);
-        for (int group : new TreeSet<>(plan.removedGroups())) {
-            StoredReplica removed = catalog.get(group);
-            if (removed != null) {
-                catalog.apply(CatalogContents.remove(group, removed.lineage()));
-            }
-        }
-        CatalogLogs logs = new CatalogLogs(catalog, environment::formatOf);
-        for (StoredReplica replica : catalog.all()) {
-            if (catalog.logWithGaps(replica.group()).isPresent()) {
-                throw storage.refusal("group " + replica.group() + " awaits a repair of its own");
-            }
-            for (String engine : replica.enginesByLog().values()) {
-                if (environment.formatOf(engine).isEmpty()) {
-                    throw storage.refusal(
-                            "the engine '"
-                                    + engine
-                                    + "' of group "
-                                    + replica.group()
-                                    + " is missing, or cannot repair a log");
-                }
-            }
-        }
-        return new Repair(
-                storage,
-                Optional.of(logs),
-                link(plan, environment, transport, logs),
-                progress -> LOG.warn("node {} {}", plan.self().id(), progress));
     }
 
     private static RepairLink link(

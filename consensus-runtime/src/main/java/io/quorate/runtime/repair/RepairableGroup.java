@@ -108,16 +108,6 @@ public final class RepairableGroup {
     }
 
     /**
-     * The former name of {@link #startScrubber}.
-     *
-     * @deprecated use {@link #startScrubber}
-     */
-    @Deprecated
-    public Upkeep startUpkeep(ConsensusEngine engine, Transport transport, Upkeep.Owner owner) {
-        return new Upkeep(startScrubber(engine, transport, owner));
-    }
-
-    /**
      * Whether the storage has never held a record. A damaged storage counts as used. The storage
      * must be closed.
      */
