@@ -55,11 +55,11 @@ public record HistoryStatus(Optional<String> id, List<Problem> problems) {
                 "member-list",
                 "a list changes no running group: use admin() or 'quorate cluster' to add or remove"
                         + " members, or restart this node with the right list"),
-        /** A peer runs a release before 0.4.0, and is refused. */
+        /** A peer runs a release before 0.6.0, and is refused. */
         OLD_RELEASE(
                 "old-release",
                 "stop all nodes and upgrade them together; or, to avoid that outage, upgrade each"
-                        + " node to 0.4.0 first");
+                        + " node to 0.6.0 first, and from 0.3.0 or older to 0.4.0 before that");
 
         private final String concern;
         private final String remedy;

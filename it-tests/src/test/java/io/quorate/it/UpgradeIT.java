@@ -160,7 +160,7 @@ class UpgradeIT {
             cluster.down("--node=3");
             Process early = cluster.serve(NEW, 3);
             try {
-                cluster.awaitOutput(early, "runs Quorate 0.3.0 or older");
+                cluster.awaitOutput(early, "runs Quorate 0.5.0 or older");
                 cluster.awaitOutput(early, "stop all nodes and upgrade them together");
                 cluster.writeAt(1);
             } finally {

@@ -48,7 +48,7 @@ final class Bootstrap {
     /**
      * What a node has heard lately.
      *
-     * @param oldReleases the problem of each peer that runs a release without histories
+     * @param oldReleases the problem of each peer that runs a release before 0.6.0
      * @param hasUnknownCaller whether a node sends envelopes, and its hello is yet to come
      * @param refusedStranger see {@link io.quorate.api.Transport#refusedStranger}
      */

@@ -30,8 +30,11 @@ final class Contact {
     /** The last hello; null if there was none. */
     private @Nullable Hello hello;
 
-    /** When a release before 0.4.0 last used the ID; empty if there was a hello since. */
+    /** When a release without hellos last used the ID; empty if there was a hello since. */
     private OptionalLong oldReleaseNanos = OptionalLong.empty();
+
+    /** The last boot that has given one of the {@link ReleaseSigns}; null if none has. */
+    private @Nullable UUID oldBoot;
 
     private long heardNanos;
     private long refusedNanos;
@@ -85,6 +88,21 @@ final class Contact {
         }
     }
 
+    /**
+     * Notes an envelope that only a release before 0.6.0 sends.
+     *
+     * @param presented what its sender presented; empty if the transport does not tell
+     */
+    void onOldSign(Optional<UUID> presented) {
+        if (hello != null) {
+            oldBoot = presented.orElse(hello.boot());
+        }
+    }
+
+    private boolean isOldBoot() {
+        return hello != null && hello.boot().equals(oldBoot);
+    }
+
     /** A new connection gets a hello at once, since an empty peer listens only briefly for one. */
     void onLink(PeerLink link) {
         long present = link.connected() ? link.connects() : -1;
@@ -103,22 +121,24 @@ final class Contact {
         return Optional.ofNullable(hello);
     }
 
-    /** The problem that the peer runs a release before 0.4.0, which sends no hellos. */
+    /** The problem that the peer runs a release before 0.6.0. */
     Optional<Problem> oldRelease(NodeId self, long now) {
         String text =
-                "node %s runs Quorate 0.3.0 or older, and node %s serves only peers of 0.4.0 and later";
+                "node %s runs Quorate 0.5.0 or older, and node %s serves only peers of 0.6.0 and later";
         return isOldRelease(now)
                 ? problem(Kind.OLD_RELEASE, text.formatted(node, self))
                 : Optional.empty();
     }
 
-    /** Whether a release before 0.4.0 uses the ID, and no node that sends hellos does. */
+    /** Whether a release before 0.6.0 uses the ID, and no later one does. */
     boolean isOnlyOldRelease(long now) {
-        return isOldRelease(now) && (hello == null || !isRecent(now));
+        return isOldRelease(now) && (hello == null || !isRecent(now) || isOldBoot());
     }
 
     private boolean isOldRelease(long now) {
-        return oldReleaseNanos.isPresent() && now - oldReleaseNanos.getAsLong() < RECENT_NANOS;
+        return (isOldBoot() && isRecent(now))
+                || (oldReleaseNanos.isPresent()
+                        && now - oldReleaseNanos.getAsLong() < RECENT_NANOS);
     }
 
     boolean isRecent(long now) {
@@ -143,7 +163,9 @@ final class Contact {
             return;
         }
         History own = store.history().orElseThrow();
-        if (hello.standing() instanceof Belongs belongs && cannotConflict(own, belongs.history())) {
+        if (!isOldBoot()
+                && hello.standing() instanceof Belongs belongs
+                && cannotConflict(own, belongs.history())) {
             // Misled nodes could elect each other. A node whose log has added one will not, and
             // only its log puts the wrong members right.
             isAdmitted =

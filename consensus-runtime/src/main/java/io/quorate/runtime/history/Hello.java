@@ -32,6 +32,12 @@ record Hello(
     /** The echo of a sender that has heard nothing from the receiver. */
     static final UUID NO_ECHO = new UUID(0, 0);
 
+    /**
+     * Travels as the generation of each hello's envelope. Releases up to 0.6.0 send 0, and ignore
+     * it.
+     */
+    static final int VERSION = 1;
+
     /** Whether the sender has a history. */
     sealed interface Standing {}
 
@@ -68,7 +74,7 @@ record Hello(
     }
 
     Envelope envelopeTo(NodeId to, ClusterId cluster) {
-        return new Envelope(cluster, ReservedGroups.HISTORY, 0, from(), to, 0, encode());
+        return new Envelope(cluster, ReservedGroups.HISTORY, VERSION, from(), to, 0, encode());
     }
 
     Bytes encode() {

@@ -25,9 +25,11 @@ import io.quorate.runtime.dual.ChangeWatch;
 import io.quorate.runtime.dual.DualTransport;
 import io.quorate.runtime.host.EngineHold;
 import io.quorate.runtime.host.Lanes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,6 +38,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +47,9 @@ import org.slf4j.LoggerFactory;
 /**
  * A node's transport, which delivers only the envelopes of peers that have the node's history. It
  * sends to all but old releases: a node of another history drops what it gets, as this one does.
+ *
+ * <p>It refuses the releases before 0.6.0. Those up to 0.3.0 send no hellos, and never pass. A boot
+ * of 0.4.0 or 0.5.0 passes until it gives one of the {@link ReleaseSigns}.
  */
 public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryGate.class);
@@ -93,6 +99,18 @@ public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
     /** What each sender has presented with its last refused envelope since the last poll. */
     private final ConcurrentSkipListMap<NodeId, Optional<UUID>> refused =
             new ConcurrentSkipListMap<>();
+
+    /** The nodes whose last hello had no {@linkplain Hello#VERSION version}. */
+    private final Set<NodeId> unversioned = ConcurrentHashMap.newKeySet();
+
+    /** What each sender has presented with its last sign of an old release since the last poll. */
+    private final ConcurrentSkipListMap<NodeId, Optional<UUID>> oldSigns =
+            new ConcurrentSkipListMap<>();
+
+    private volatile Predicate<Envelope> isOldSign = ReleaseSigns::isOld;
+
+    /** Whether the peers are an application's single replicas, which alone have such sessions. */
+    private volatile boolean hasSessions;
 
     private final QueuedOnce polling;
     private volatile Supplier<Membership> membership;
@@ -242,8 +260,16 @@ public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
 
     // ---- receiving ----
 
+    /** Adds a test for envelopes that only a release before 0.6.0 sends. It must not block. */
+    public void addSignOfOldRelease(Predicate<Envelope> sign) {
+        isOldSign = isOldSign.or(sign);
+    }
+
     @Override
     public void listen(int group, EnvelopeListener listener) {
+        if (group == ReservedGroups.SUBMIT) {
+            hasSessions = true;
+        }
         // A node that asks to join again has no history.
         transport.listen(group, group == ReservedGroups.REJOIN ? listener : new Filter(listener));
     }
@@ -262,7 +288,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
 
         @Override
         public void onEnvelope(Channel channel, Envelope envelope, @Nullable UUID presented) {
-            if (admits(envelope, presented)) {
+            if (admits(envelope, presented) && !showsOldRelease(envelope, presented)) {
                 listener.onEnvelope(channel, envelope, presented);
             }
         }
@@ -287,6 +313,15 @@ public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
         return false;
     }
 
+    private boolean showsOldRelease(Envelope envelope, @Nullable UUID presented) {
+        if (!unversioned.contains(envelope.from()) || !isOldSign.test(envelope)) {
+            return false;
+        }
+        oldSigns.put(envelope.from(), Optional.ofNullable(presented));
+        wake();
+        return true;
+    }
+
     private void onHello(Channel channel, Envelope envelope) {
         if (!envelope.cluster().equals(cluster) || !envelope.to().equals(self)) {
             return;
@@ -294,6 +329,11 @@ public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
         try {
             Hello hello = Hello.decode(envelope.payload());
             if (hello.from().equals(envelope.from()) && !hello.from().equals(self)) {
+                if (envelope.generation() == 0) {
+                    unversioned.add(hello.from());
+                } else {
+                    unversioned.remove(hello.from());
+                }
                 hellos.put(hello.from(), hello);
                 wake();
             }
@@ -338,9 +378,14 @@ public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
         for (Map.Entry<NodeId, Optional<UUID>> each; (each = refused.pollFirstEntry()) != null; ) {
             handshake.onRefused(each.getKey(), each.getValue(), now);
         }
+        for (Map.Entry<NodeId, Optional<UUID>> each; (each = oldSigns.pollFirstEntry()) != null; ) {
+            handshake.onOldSign(each.getKey(), each.getValue());
+        }
+        List<NodeId> heard = new ArrayList<>();
         for (Map.Entry<NodeId, Hello> each; (each = hellos.pollFirstEntry()) != null; ) {
             callers.put(each.getKey(), each.getValue().address());
             handshake.onHello(each.getValue(), now);
+            heard.add(each.getKey());
         }
         if (connections.takeChanged()) {
             handshake.onChange(now);
@@ -353,7 +398,18 @@ public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
         if (!firstAnswers.isDone() && !handshake.awaitsAnswers(peers, now)) {
             firstAnswers.complete(Optional.empty());
         }
-        return handshake.send(current, peers, now);
+        long delayNanos = handshake.send(current, peers, now);
+        askForReleases(heard, now);
+        return delayNanos;
+    }
+
+    /** A replica that is sent no submit gives no sign of its release unless it is asked. */
+    private void askForReleases(List<NodeId> nodes, long now) {
+        for (NodeId node : nodes) {
+            if (hasSessions && unversioned.contains(node) && handshake.isInContact(node, now)) {
+                transport.send(Channel.MESSAGES, ReleaseSigns.question(cluster, self, node));
+            }
+        }
     }
 
     // ---- the rest of the transport ----

@@ -86,6 +86,14 @@ final class HistoryHandshake {
         contact(from).onRefused(presented, now);
     }
 
+    void onOldSign(NodeId from, Optional<UUID> presented) {
+        contact(from).onOldSign(presented);
+    }
+
+    boolean isInContact(NodeId node, long now) {
+        return contact(node).isInContact(now);
+    }
+
     /**
      * Stores what the hellos have taught, and updates the passes.
      *
@@ -246,7 +254,7 @@ final class HistoryHandshake {
     }
 
     /**
-     * False for a release before 0.4.0. It would take a member that sends, but answers none of its
+     * False for a release before 0.6.0. It would take a member that sends, but answers none of its
      * requests, for one without programs, and refuse their calls. May be called on any thread.
      */
     boolean maySendTo(NodeId node) {

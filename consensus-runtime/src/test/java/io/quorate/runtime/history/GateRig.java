@@ -12,6 +12,7 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
+import io.quorate.api.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
@@ -64,6 +65,9 @@ final class GateRig implements AutoCloseable {
 
     /** The logs of the generations that the nodes have. */
     List<Integer> logs = List.of(0);
+
+    /** The nodes whose hellos have no version, as those of the releases up to 0.6.0. */
+    final Set<String> unversioned = new HashSet<>();
 
     boolean hasManyGroups;
     long hellos;
@@ -148,6 +152,10 @@ final class GateRig implements AutoCloseable {
         return new Envelope(CLUSTER, 0, 0, from, to, 0, Bytes.EMPTY);
     }
 
+    private static Envelope withoutVersion(Envelope of) {
+        return new Envelope(CLUSTER, of.group(), 0, of.from(), of.to(), of.kind(), of.payload());
+    }
+
     @Override
     public void close() {
         running.values().forEach(Node::close);
@@ -157,6 +165,7 @@ final class GateRig implements AutoCloseable {
     final class Node implements Transport {
         final ManualLanes lanes = new ManualLanes();
         final List<HistoryStatus.Problem> logged = new ArrayList<>();
+        final List<Envelope> calls = new ArrayList<>();
         final HistoryStore store;
         final HistoryGate gate;
         Membership membership;
@@ -182,6 +191,7 @@ final class GateRig implements AutoCloseable {
             this.membership = gate.initialMembers();
             gate.guard(() -> membership, error -> failure = error);
             gate.listen(0, (channel, envelope) -> delivered++);
+            gate.listen(ReservedGroups.CALLS, (channel, envelope) -> calls.add(envelope));
             gate.updatePeers(membership.members());
         }
 
@@ -217,10 +227,11 @@ final class GateRig implements AutoCloseable {
         @Override
         public boolean send(Channel channel, Envelope envelope) {
             hellos++;
+            Envelope sent = unversioned.contains(name) ? withoutVersion(envelope) : envelope;
             peers.stream()
                     .filter(peer -> peer.id().equals(envelope.to()) && !mute.contains(name))
                     .flatMap(peer -> reach(peer).stream())
-                    .forEach(to -> inFlight.add(() -> to.receives(envelope, store.boot())));
+                    .forEach(to -> inFlight.add(() -> to.receives(sent, store.boot())));
             return true;
         }
 

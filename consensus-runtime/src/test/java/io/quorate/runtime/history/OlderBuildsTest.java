@@ -103,9 +103,9 @@ class OlderBuildsTest {
                 .satisfies(problem ->
                         assertThat(problem.message())
                                 .contains(
-                                        "node 2 runs Quorate 0.3.0 or older",
+                                        "node 2 runs Quorate 0.5.0 or older",
                                         "upgrade them together"));
-        assertThat(node.gate.links().get(0).problem().orElseThrow()).contains("0.3.0 or older");
+        assertThat(node.gate.links().get(0).problem().orElseThrow()).contains("0.5.0 or older");
 
         rig.mute.clear();
         rig.pass(Duration.ofSeconds(2));

@@ -156,7 +156,7 @@ final class HistoryService implements NodeService, StatusPart {
             case OLD_RELEASE ->
                     new Advice(
                             ConcernKind.OLD_RELEASE,
-                            "stop all nodes and upgrade them together; or, to avoid that outage, upgrade each node to 0.4.0 first",
+                            "stop all nodes and upgrade them together; or, to avoid that outage, upgrade each node to 0.6.0 first, and from 0.3.0 or older to 0.4.0 before that",
                             "");
         };
     }

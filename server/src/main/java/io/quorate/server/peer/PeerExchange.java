@@ -9,6 +9,8 @@ import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.kv.KvException;
+import io.quorate.kv.state.BoundedCall;
+import io.quorate.runtime.history.HistoryGate;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Version;
 import io.quorate.server.lifecycle.NodeService;
@@ -111,10 +113,28 @@ public final class PeerExchange implements NodeService {
         // Starts above the request IDs of an earlier boot, whose responses may still be in
         // flight.
         this.lastId = scheduler.wallMillis() << 10;
+        if (transport instanceof HistoryGate gate) {
+            gate.addSignOfOldRelease(PeerExchange::isOfOldRelease);
+        }
         transport.listen(
                 ReservedGroups.NODE_INFO,
                 EnvelopeListener.prompt(
                         (channel, envelope) -> scheduler.after(0, () -> receive(envelope))));
+    }
+
+    /** Every node since 0.6.0 has the {@link BoundedCall}, whatever its settings. */
+    static boolean isOfOldRelease(Envelope envelope) {
+        if (envelope.group() != ReservedGroups.NODE_INFO
+                || envelope.kind() != PeerSender.RESPONSE) {
+            return false;
+        }
+        try {
+            NodeInfo info = NodeInfo.parseFrom(envelope.payload().asByteBuffer());
+            return !Features.of(info.getFeatures()).has(BoundedCall.ID);
+        } catch (InvalidProtocolBufferException | KvException e) {
+            // The listener reports it.
+            return false;
+        }
     }
 
     @Override

@@ -10,12 +10,14 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.kv.ProgramId;
+import io.quorate.kv.program.Programs;
 import io.quorate.server.peer.v1.NodeInfo;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +35,27 @@ class PeerExchangeTest {
     void start(@TempDir Path folder) throws IOException {
         peers = new TestPeers(folder);
         directory = peers.start(1, 0, FEATURE).directory();
+    }
+
+    @Test
+    void onlyADescriptionWithoutTheBoundedCallShowsAnOldRelease() {
+        Features of060 = Features.of(Programs.of(List.of()), false);
+
+        assertThat(PeerExchange.isOfOldRelease(description(of060))).isFalse();
+        assertThat(PeerExchange.isOfOldRelease(description(new Features(Map.of(FEATURE, "")))))
+                .isTrue();
+    }
+
+    private Envelope description(Features features) {
+        NodeInfo info = NodeInfo.newBuilder().setFeatures(features.toMessage()).build();
+        return new Envelope(
+                peers.config(1).cluster(),
+                ReservedGroups.NODE_INFO,
+                0,
+                TWO,
+                ONE,
+                PeerSender.RESPONSE,
+                Bytes.wrap(info.toByteArray()));
     }
 
     @Test
