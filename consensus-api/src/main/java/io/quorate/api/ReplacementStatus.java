@@ -35,7 +35,7 @@ public record ReplacementStatus(
     public enum Reason {
         /**
          * No leader has confirmed the members. An unknown group has this reason too while a node
-         * that might store it does not answer, or runs release 0.5.0.
+         * that might store it does not answer.
          */
         NO_QUORUM,
         /** Every other node has answered that it does not store the group. */

@@ -98,9 +98,8 @@ public final class Replica implements AutoCloseable {
      * command to the leader, and retries through elections and changes of engine until {@link
      * SubmitLimits#timeout}.
      *
-     * <p>The commands that one thread submits to this replica are applied in that order, once every
-     * member has been up with 0.5.0 or later. One that fails does not stop the later ones: it takes
-     * effect before them, or never.
+     * <p>The commands that one thread submits to this replica are applied in that order. One that
+     * fails does not stop the later ones: it takes effect before them, or never.
      *
      * <p>If commands keep arriving faster than they are applied, the excess fails with {@link
      * ConsensusError.Overloaded}.

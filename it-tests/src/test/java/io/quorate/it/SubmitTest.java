@@ -19,7 +19,6 @@ import io.quorate.it.ReplicaGroup.Journal;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
-import io.quorate.runtime.group.Group;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,7 +125,6 @@ class SubmitTest {
         int leader = group.leader();
         int follower = leader % 3 + 1;
         join(group.at(follower).submit("0"));
-        Polling.await(Group.of(group.replica(follower)).sessions().orElseThrow()::keepsOrder);
 
         List<CompletionStage<String>> results = new ArrayList<>();
         for (int i = 1; i < 20_000; i++) {

@@ -115,7 +115,7 @@ class ClientPortGroupTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void firstSessionOfAGroupInUseWaitsForAMemberThatIsDown(boolean wasHeard)
+    void firstSessionOfAGroupInUseNeedsNoMemberThatIsDown(boolean wasHeard)
             throws InterruptedException {
         start("raft", 0, 1);
         replicas[0].found();
@@ -126,11 +126,6 @@ class ClientPortGroupTest {
         }
         assertThat(callers.get(0).result(command("7").setKey("k"))).isEqualTo("7");
 
-        Failure refusal = failureOf(callers.get(0)::openOnce);
-
-        assertThat(refusal.getCode()).isEqualTo("UNAVAILABLE");
-        assertThat(refusal.getMessage()).contains("needs every member, and node 3");
-        start("raft", 2);
         assertThat(callers.get(0).result(command("1", callers.get(0).open(), 1))).isEqualTo("8");
     }
 

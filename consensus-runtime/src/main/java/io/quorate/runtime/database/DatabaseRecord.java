@@ -85,10 +85,6 @@ public final class DatabaseRecord {
                 || (position == restoringAt && position > 0);
     }
 
-    synchronized boolean hasMarks() {
-        return !marks.isEmpty();
-    }
-
     /** Call it before the mark is written. */
     synchronized void addMark(Bytes mark) {
         if (!marks.contains(mark)) {

@@ -130,7 +130,7 @@ final class FounderCheck {
                         .toList();
         long unknowing =
                 answers.values().stream()
-                        .filter(each -> each.origin().isEmpty() && !each.isOldRelease())
+                        .filter(each -> each.origin().isEmpty() && !each.isInMemory())
                         .count();
         boolean isMajority = silent.isEmpty() || 2 * (silent.size() + unknowing) < voters.size();
         if (!founder.isAtStart.getAsBoolean()) {

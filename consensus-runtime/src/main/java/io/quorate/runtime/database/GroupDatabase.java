@@ -87,9 +87,6 @@ public final class GroupDatabase {
                         : Optional.empty();
         this.isMarkVisible = !(context.stateMachine() instanceof TransactionalStateMachine);
         this.isAtStart = code.get(context.stateMachine()::lastApplied) == 0;
-        if (!isMarkVisible) {
-            ownership.allowMark();
-        }
     }
 
     /** For the group's sessions. */
@@ -152,12 +149,7 @@ public final class GroupDatabase {
 
     /** Call it once the sessions and the calls have started. */
     public void start(ConsensusEngine engine) {
-        markSupport(engine).start();
         started.complete(engine);
-    }
-
-    private MarkSupport markSupport(ConsensusEngine engine) {
-        return new MarkSupport(ownership, calls, engine, lanes);
     }
 
     /** Never blocks. */
@@ -188,12 +180,7 @@ public final class GroupDatabase {
 
         @Override
         public CompletionStage<Void> confirm() {
-            return started.thenCompose(engine ->
-                    markSupport(engine)
-                            .askAsFounder()
-                            .thenAcceptBoth(
-                                    Objects.requireNonNull(founders).confirm(),
-                                    (asked, confirmed) -> {}));
+            return started.thenCompose(_ -> Objects.requireNonNull(founders).confirm());
         }
 
         @Override

@@ -24,11 +24,11 @@ record OriginCalls(PeerCalls calls) {
      *
      * @param origin empty if it has no canonical form, or is no founder
      * @param hasBegun whether it has applied positions to that data, or is free to
-     * @param isOldRelease whether it does not know the question
+     * @param isInMemory whether it does not know the question, since it has no database
      */
-    record Answer(Optional<Origin> origin, boolean hasBegun, boolean isOldRelease) {
+    record Answer(Optional<Origin> origin, boolean hasBegun, boolean isInMemory) {
 
-        private static final Answer OF_OLD_RELEASE = new Answer(Optional.empty(), false, true);
+        private static final Answer IN_MEMORY = new Answer(Optional.empty(), false, true);
 
         private Bytes encode() {
             return Fields.write(out -> {
@@ -63,7 +63,7 @@ record OriginCalls(PeerCalls calls) {
                     if (failure == null) {
                         answers.put(peer, Answer.decode(bytes));
                     } else if (PeerCalls.errorOf(failure) instanceof ConsensusError.Invalid) {
-                        answers.put(peer, Answer.OF_OLD_RELEASE);
+                        answers.put(peer, Answer.IN_MEMORY);
                     }
                 });
     }

@@ -7,8 +7,6 @@ import io.quorate.api.NodeId;
 import io.quorate.runtime.session.DatabaseOwner;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +22,6 @@ final class Ownership implements DatabaseOwner {
     private final NodeId self;
     private final DatabaseRecord record;
     private final Supplier<GroupMark> own;
-    private final CompletableFuture<Long> firstMark = new CompletableFuture<>();
 
     /** The mark in the database; empty bytes for none. */
     private volatile Bytes stored = Bytes.EMPTY;
@@ -32,33 +29,15 @@ final class Ownership implements DatabaseOwner {
     /** The mark that this object has last committed, unless a snapshot has replaced it. */
     private @Nullable GroupMark written;
 
-    private volatile boolean mayMark;
-
     Ownership(NodeId self, DatabaseRecord record, Supplier<GroupMark> own) {
         this.self = self;
         this.record = record;
         this.own = own;
-        this.mayMark = record.hasMarks();
-    }
-
-    /** Lets the next commit mark a database that has no mark. May be called on any thread. */
-    void allowMark() {
-        mayMark = true;
-    }
-
-    /** May be called on any thread. */
-    boolean mayMark() {
-        return mayMark || !stored.isEmpty();
     }
 
     /** The mark in the database; empty bytes for none. May be called on any thread. */
     Bytes stored() {
         return stored;
-    }
-
-    /** Completes with the position at which a database that had no mark has got one. */
-    CompletionStage<Long> firstMark() {
-        return firstMark;
     }
 
     private static Bytes markIn(Map<Bytes, Bytes> rows) {
@@ -98,7 +77,7 @@ final class Ownership implements DatabaseOwner {
 
     @Override
     public boolean hasChange() {
-        return mayMark() && !own.get().equals(written);
+        return !own.get().equals(written);
     }
 
     @Override
@@ -111,9 +90,7 @@ final class Ownership implements DatabaseOwner {
         }
         GroupMark mark = own.get();
         Bytes row = mark.encode();
-        boolean isFirst = stored.isEmpty();
         record.addMark(row);
-        mayMark = true;
         if (!row.equals(stored)) {
             changes.put(GroupMark.KEY, Optional.of(row));
         }
@@ -123,9 +100,6 @@ final class Ownership implements DatabaseOwner {
         // A state machine that only takes proposals may have got away with dropping its rows.
         if (!record.isMarked() && markIn(state.sessionRows()).equals(row)) {
             record.markedFrom(position);
-            if (isFirst) {
-                firstMark.complete(position);
-            }
         }
     }
 }

@@ -5,7 +5,7 @@
  *
  * <ul>
  *   <li>Whose database it is: {@code Ownership} writes a {@code GroupMark} into it, and refuses one
- *       of another group. {@code MarkSupport} finds out when all members can bear marks.
+ *       of another group.
  *   <li>Which data it began with: {@code FounderCheck} compares the founders' {@code Origin}s.
  *   <li>What the replica remembers of both: {@link io.quorate.runtime.database.DatabaseRecord}.
  * </ul>

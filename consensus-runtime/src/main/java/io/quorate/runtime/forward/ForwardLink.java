@@ -44,9 +44,7 @@ public final class ForwardLink {
         CLOCK_REQUEST,
         /** The sender's wall clock. */
         CLOCK,
-        /**
-         * Asks after a call whose outcome is late. It has no body, and release 0.4.0 ignores it.
-         */
+        /** Asks after a call whose outcome is late. It has no body. */
         PROBE
     }
 

@@ -212,8 +212,7 @@ public final class Group implements AutoCloseable {
         SwitchableEngine own = switchable();
         return sessions.isEmpty()
                 ? JoinPoint.take(own, engines, learner)
-                : JoinPoint.take(
-                        own, engines, learner, () -> sessions.get().proposeBlankFor(learner));
+                : JoinPoint.take(own, engines, learner, sessions.get()::proposeBlank);
     }
 
     private Optional<BackupTaker> newBackupTaker(GroupBuilder plan) {

@@ -18,26 +18,24 @@ import java.util.function.Supplier;
 
 /**
  * What the peers have said about themselves since this replica started. It follows each clock
- * reading, where an older build ignores it and sends none. Thread-safe.
+ * reading. Thread-safe.
  */
 final class Announcements {
+
+    /** The size of the shortest one, which is that of a 0.6.0 without a client port. */
+    static final int BYTES_MIN = Integer.BYTES + Long.BYTES + 1 + Long.BYTES + 1 + Short.BYTES;
 
     /**
      * @param version that of its state machine; 0 if it declares none
      * @param keyBytes the heap that it can spare for idempotency keys
-     * @param knowsOrder whether its build understands ordered calls
-     * @param membershipVersion that of the members that it knows
-     * @param clientAddress that of its client port, or an empty text; absent if its build does not
-     *     know remote callers
+     * @param clientAddress that of its client port, or an empty text
      * @param decodes whether it answers {@link CodecCalls}
      * @param upgrades see {@link io.quorate.api.TransactionalStore.Upgrades#id}
      */
     private record Heard(
             int version,
             long keyBytes,
-            boolean knowsOrder,
-            long membershipVersion,
-            Optional<String> clientAddress,
+            String clientAddress,
             boolean decodes,
             long upgrades,
             long atNanos) {}
@@ -49,13 +47,11 @@ final class Announcements {
     private final Map<NodeId, Heard> heard = new ConcurrentHashMap<>();
     private volatile long peersKeyBytes = Long.MAX_VALUE;
     private volatile List<Member> members = List.of();
-    private volatile long membershipVersion;
     private volatile boolean hasHeardAll;
     private volatile boolean hasOtherDecoder;
     private volatile boolean servesDecoding;
     private volatile long ownUpgrades;
 
-    private volatile boolean mayOrder;
     private volatile boolean haveCallersBegun;
     private volatile Supplier<String> ownClientAddress = () -> "";
 
@@ -69,8 +65,10 @@ final class Announcements {
     void writeOwn(DataOutputStream out) throws IOException {
         out.writeInt(ownVersion);
         out.writeLong(ownKeyBytes.getAsLong());
-        out.writeBoolean(mayOrder);
-        out.writeLong(membershipVersion);
+        // A replica of 0.6.0 orders its calls once a peer says that all may. It then ignores the
+        // version of the members that follows.
+        out.writeBoolean(true);
+        out.writeLong(0);
         out.writeBoolean(haveCallersBegun);
         byte[] address = ownClientAddress.get().getBytes(StandardCharsets.UTF_8);
         out.writeShort(address.length);
@@ -81,60 +79,36 @@ final class Announcements {
         }
     }
 
+    /** Reads an announcement of at least {@link #BYTES_MIN} bytes. */
     synchronized void read(NodeId peer, ByteBuffer in) {
-        long now = nanoTime.getAsLong();
-        boolean hasVersion = in.remaining() >= Integer.BYTES + Long.BYTES;
-        int version = hasVersion ? in.getInt() : 0;
-        long keyBytes = hasVersion ? in.getLong() : Long.MAX_VALUE;
-        boolean knowsOrder = in.remaining() >= 1 + Long.BYTES;
-        if (knowsOrder && in.get() != 0) {
-            onOrderBegun();
-        }
-        long itsMembers = knowsOrder ? in.getLong() : 0;
-        Optional<String> address = readCallers(in);
-        boolean decodes = address.isPresent() && in.hasRemaining() && in.get() != 0;
-        long upgrades = address.isPresent() && in.remaining() >= Long.BYTES ? in.getLong() : 0;
-        heard.put(
-                peer,
-                new Heard(
-                        version,
-                        keyBytes,
-                        knowsOrder,
-                        itsMembers,
-                        address,
-                        decodes,
-                        upgrades,
-                        now));
-        update();
-    }
-
-    private Optional<String> readCallers(ByteBuffer in) {
-        if (in.remaining() < 1 + Short.BYTES) {
-            return Optional.empty();
-        }
+        int version = in.getInt();
+        long keyBytes = in.getLong();
+        in.position(in.position() + 1 + Long.BYTES);
         if (in.get() != 0) {
             onCallersBegun();
         }
-        byte[] address = new byte[Math.min(Short.toUnsignedInt(in.getShort()), in.remaining())];
-        in.get(address);
-        return Optional.of(new String(address, StandardCharsets.UTF_8));
+        byte[] text = new byte[Math.min(Short.toUnsignedInt(in.getShort()), in.remaining())];
+        in.get(text);
+        String address = new String(text, StandardCharsets.UTF_8);
+        boolean decodes = in.hasRemaining() && in.get() != 0;
+        long upgrades = in.remaining() >= Long.BYTES ? in.getLong() : 0;
+        long now = nanoTime.getAsLong();
+        heard.put(peer, new Heard(version, keyBytes, address, decodes, upgrades, now));
+        update();
     }
 
     /** Records that the group has applied the opening of a remote caller's session. */
     void onCallersBegun() {
         haveCallersBegun = true;
-        onOrderBegun();
     }
 
     boolean haveCallersBegun() {
         return haveCallersBegun;
     }
 
-    /** Whether a node's build knows remote callers; empty if it was not heard within this time. */
-    Optional<Boolean> knowsCallers(NodeId node, long withinNanos) {
-        return node.equals(self)
-                ? Optional.of(true)
-                : heardWithin(node, withinNanos).map(last -> last.clientAddress.isPresent());
+    /** Whether a node is this one, or was heard within this time. */
+    boolean wasHeard(NodeId node, long withinNanos) {
+        return node.equals(self) || heardWithin(node, withinNanos).isPresent();
     }
 
     void setClientAddress(Supplier<String> address) {
@@ -145,7 +119,7 @@ final class Announcements {
     String clientAddressOf(NodeId node) {
         return node.equals(self)
                 ? ownClientAddress.get()
-                : heardWithin(node, Long.MAX_VALUE).flatMap(Heard::clientAddress).orElse("");
+                : heardWithin(node, Long.MAX_VALUE).map(Heard::clientAddress).orElse("");
     }
 
     private Optional<Heard> heardWithin(NodeId peer, long nanos) {
@@ -155,9 +129,8 @@ final class Announcements {
 
     /** Names the members that {@link #hasHeardAll} is about. */
     synchronized void expect(Membership present) {
-        if (present.version() != membershipVersion || !present.members().equals(members)) {
+        if (!present.members().equals(members)) {
             members = present.members();
-            membershipVersion = present.version();
             update();
         }
     }
@@ -181,37 +154,15 @@ final class Announcements {
                         .map(member -> heard.get(member.id()))
                         .anyMatch(
                                 peer -> peer != null && peer.decodes && peer.version != ownVersion);
-        // A replica that lags may not know of a member with an older build.
-        if (hasHeardAll
-                && heard.values().stream()
-                        .allMatch(peer ->
-                                peer.knowsOrder && peer.membershipVersion <= membershipVersion)) {
-            mayOrder = true;
-        }
-    }
-
-    /**
-     * Records that another replica, or an earlier boot, has found that all members know the order.
-     */
-    void onOrderBegun() {
-        mayOrder = true;
-    }
-
-    /**
-     * Whether calls may be {@linkplain SessionCommand.Call#isOrdered ordered}. Once true, it stays
-     * so.
-     */
-    boolean mayOrder() {
-        return mayOrder;
     }
 
     /**
      * When a peer was last heard; empty if it must be asked regularly, since the group has
-     * versions, or still awaits the order.
+     * versions.
      */
     OptionalLong settledSince(NodeId peer) {
         Heard last = heard.get(peer);
-        return last != null && mayOrder && ownVersion == 0 && last.version == 0
+        return last != null && ownVersion == 0 && last.version == 0
                 ? OptionalLong.of(last.atNanos)
                 : OptionalLong.empty();
     }

@@ -76,7 +76,7 @@ final class CallBatch {
                                         ? null
                                         : key.asSent(view.possibleJumpMillis(), route.keysMax()),
                                 submission.command(),
-                                route.mayOrder())
+                                true)
                         .encode();
         return ContextCommand.Requiring.wrap(submission.requiredVersion(), call);
     }

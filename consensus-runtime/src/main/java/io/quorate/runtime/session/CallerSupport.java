@@ -1,8 +1,6 @@
 package io.quorate.runtime.session;
 
 import io.quorate.api.ConsensusEngine;
-import io.quorate.api.Member;
-import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.session.CallerFailure;
@@ -14,8 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Decides whether this replica may send the session commands of remote callers. It needs the
- * group's time. And an older build would stop at them, so the group's first one waits until every
- * member has announced that it knows them. Thread-safe.
+ * group's time, and only an opening may be the group's first. Thread-safe.
  */
 final class CallerSupport {
 
@@ -61,9 +58,9 @@ final class CallerSupport {
      */
     CompletionStage<?> await(boolean isOpening) {
         if (hasBegun()) {
-            return awaitNoObstacle();
+            return awaitTime();
         }
-        // The read brings the members and the sessions up to date.
+        // The read brings the sessions up to date.
         return engine.read(ReadMode.LINEARIZABLE)
                 .thenCompose(read -> {
                     if (read instanceof ReadResult.Refused refused) {
@@ -72,7 +69,7 @@ final class CallerSupport {
                     if (!isOpening && !hasBegun()) {
                         throw noSession();
                     }
-                    return awaitNoObstacle();
+                    return awaitTime();
                 });
     }
 
@@ -83,51 +80,21 @@ final class CallerSupport {
                 "the session has expired, was closed, or is not this user's; its unanswered commands may have taken effect");
     }
 
-    private CompletionStage<Boolean> awaitNoObstacle() {
-        return polls.until(
-                        waited -> {
-                            Optional<String> found = obstacle(waited);
-                            return found.isPresent() && waited < WAIT_NANOS
-                                    ? Optional.<Optional<String>>empty()
-                                    : Optional.of(found);
-                        })
-                .thenCompose(found ->
-                        found.map(CallerSupport::unavailable)
-                                .orElse(CompletableFuture.completedStage(true)));
+    private CompletionStage<Boolean> awaitTime() {
+        return polls.until(waited -> {
+                    boolean isKnown = hasTime();
+                    return isKnown || waited >= WAIT_NANOS
+                            ? Optional.of(isKnown)
+                            : Optional.<Boolean>empty();
+                })
+                .thenCompose(isKnown ->
+                        isKnown
+                                ? CompletableFuture.completedStage(true)
+                                : unavailable(route.explain("no other member has answered")));
     }
 
     private static CompletionStage<Boolean> unavailable(String reason) {
         return CompletableFuture.failedStage(
                 CallerFailure.refused(CallerFailure.Code.UNAVAILABLE, reason));
-    }
-
-    private Optional<String> obstacle(long waitedNanos) {
-        if (!hasTime()) {
-            return Optional.of(route.explain("no other member has answered"));
-        }
-        if (clocks.announcements().haveCallersBegun()) {
-            return Optional.empty();
-        }
-        clocks.ask(engine.status().membership(), polls.nanoTime());
-        return engine.status().membership().members().stream()
-                .map(Member::id)
-                .filter(member -> !isSupportedBy(member, waitedNanos))
-                .findFirst()
-                .map(member ->
-                        "the group's first session of a client needs every member, and node "
-                                + member
-                                + " does not answer, or runs release 0.5.0 or an older one; start it with a newer one, or remove it");
-    }
-
-    /**
-     * A member must answer anew, since it may have been rolled back, or be down for that. Only in a
-     * new group, which is not being upgraded, one that is down counts unless it was heard to be
-     * old.
-     */
-    private boolean isSupportedBy(NodeId member, long waitedNanos) {
-        Announcements heard = clocks.announcements();
-        return (deduplicator.isNewGroup() && !clocks.connected().contains(member))
-                ? heard.knowsCallers(member, Long.MAX_VALUE).orElse(true)
-                : heard.knowsCallers(member, waitedNanos).orElse(false);
     }
 }

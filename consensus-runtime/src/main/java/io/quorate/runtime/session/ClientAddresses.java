@@ -81,6 +81,6 @@ public final class ClientAddresses {
     }
 
     private boolean isFresh(NodeId peer) {
-        return clocks.announcements().knowsCallers(peer, FRESH_NANOS).isPresent();
+        return clocks.announcements().wasHeard(peer, FRESH_NANOS);
     }
 }

@@ -53,7 +53,6 @@ final class Deduplicator {
     private final SessionRows rows;
     private final Listener listener;
     private final LongConsumer onBlank;
-    private LongConsumer onOrderedCall = position -> {};
     private final SessionTable sessions = new SessionTable(SessionCommand.WINDOW_SIZE);
     private final IdempotencyKeys keys;
     private final CallerSessions callers;
@@ -91,11 +90,6 @@ final class Deduplicator {
                 new IdempotencyKeys(rows, outcome -> !areRowsCompared && kept.mayWithhold(outcome));
         this.callers = new CallerSessions(sessions, rows);
         this.context = new ReplicatedContext(machine, rows, this::timeMillis);
-    }
-
-    /** Sets who receives the positions of ordered calls. Call it before anything is applied. */
-    void setOrderListener(LongConsumer receiver) {
-        onOrderedCall = receiver;
     }
 
     SpilledResults spilled() {
@@ -173,9 +167,6 @@ final class Deduplicator {
         }
         SessionCommand command = SessionCommand.decode(first.command());
         if (command instanceof SessionCommand.Call call) {
-            if (call.isOrdered()) {
-                onOrderedCall.accept(first.position());
-            }
             List<Bytes> outcomes = call(call, decisions, state);
             for (int i = 0; i < outcomes.size(); i++) {
                 long position = decisions.get(i).position();

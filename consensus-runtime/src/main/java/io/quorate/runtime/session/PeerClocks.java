@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Exchanges wall-clock readings with the members while commands are submitted, and estimates the
- * {@linkplain GroupTime group's time} from them. The exchange also detects support for sessions: a
- * member that sends a reading understands session commands, and its message says whether its state
+ * {@linkplain GroupTime group's time} from them. Each message also says whether its sender's state
  * machine can keep sessions. Thread-safe.
  */
 final class PeerClocks {
@@ -40,8 +39,8 @@ final class PeerClocks {
     /** How long a leader without connections must lead before it stamps commands by itself. */
     private static final long ALONE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** The time and two flags. */
-    private static final int READING_BYTES_MIN = Long.BYTES + 2;
+    /** The time, two flags and the announcement. */
+    private static final int READING_BYTES_MIN = Long.BYTES + 2 + Announcements.BYTES_MIN;
 
     /** How often the readings are checked for their age, once all members have answered. */
     private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -251,25 +250,23 @@ final class PeerClocks {
 
     /**
      * Whether the group has decided a {@link SessionCommand.Blank}. A replica that skipped that
-     * command by installing a snapshot learns of it from its peers' clock messages.
+     * command by installing a snapshot learns of it from its peers' clock messages. A
+     * replica of 0.6.0 holds no election without every member until it hears so.
      */
-    boolean wasBlankDecided() {
+    private boolean wasBlankDecided() {
         return hasPeerSeenBlank || hasAppliedBlank.getAsBoolean();
     }
 
-    /**
-     * Whether a node is this one, or has reported its clock, which shows that its build understands
-     * session commands.
-     */
+    /** Whether a node is this one, or has reported its clock. */
     boolean hasAnswered(NodeId node) {
         return lacksRows.containsKey(node);
     }
 
     /**
-     * Whether a member may be running an older build without sessions. Always false on a node with
-     * many groups, since every build that supports such nodes has sessions.
+     * Whether a member has yet to say if it {@link #lacksRows}. A node with many groups does not
+     * wait for that.
      */
-    boolean mayLackSessions(NodeId node) {
+    boolean mayLackRows(NodeId node) {
         return !hasAnswered(node) && context.host().isEmpty();
     }
 

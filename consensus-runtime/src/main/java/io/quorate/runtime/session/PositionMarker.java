@@ -19,8 +19,8 @@ final class PositionMarker {
     private static final int FIRST_SESSION_KEYS = (1 << 30) + (1 << 16);
 
     private static final int FIRST_BLANK_KEYS = (1 << 30) + (2 << 16);
-    private static final int FIRST_ORDERED_KEYS = (1 << 30) + (9 << 16);
 
+    // Storages of 0.5.0 and 0.6.0 have a marker under the keys from (1 << 30) + (9 << 16).
     private static final int FIRST_CALLER_KEYS = (1 << 30) + (12 << 16);
 
     private final Storage storage;
@@ -56,12 +56,7 @@ final class PositionMarker {
         return new PositionMarker(context.storage(), FIRST_BLANK_KEYS + context.group());
     }
 
-    /** The marker for the first ordered call, which proves that all members understand those. */
-    static PositionMarker firstOrderedCall(EngineContext context) {
-        return new PositionMarker(context.storage(), FIRST_ORDERED_KEYS + context.group());
-    }
-
-    /** As {@link #firstOrderedCall}, for the first session of a remote caller. */
+    /** The marker for the first session of a remote caller. */
     static PositionMarker firstCaller(EngineContext context) {
         return new PositionMarker(context.storage(), FIRST_CALLER_KEYS + context.group());
     }

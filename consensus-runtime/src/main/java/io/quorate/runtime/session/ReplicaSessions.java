@@ -41,7 +41,6 @@ import io.quorate.runtime.position.ReplicaPositions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -182,7 +181,6 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                         firstBlank::isSet,
                         deduplicator.keys().heap()::isUsed);
         clocks.announcements().setUpgrades(deduplicator.context().upgrades().id());
-        rememberOrder();
         listenToCallers();
         StateMachine withSessions =
                 code.get(() -> wrap(state, rows, deduplicator, marker::set, owner));
@@ -267,18 +265,6 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
     /** Why new commands are refused at present; null if they are not. */
     private @Nullable ConsensusError pauseOfCommands() {
         return isShedding ? SkippedSteps.SHED : suspension;
-    }
-
-    /** Once calls are ordered they stay so, also if a member is down when this replica starts. */
-    private void rememberOrder() {
-        PositionMarker first = PositionMarker.firstOrderedCall(context);
-        if (first.isSet()) {
-            clocks.announcements().onOrderBegun();
-        }
-        deduplicator.setOrderListener(position -> {
-            first.set(position);
-            clocks.announcements().onOrderBegun();
-        });
     }
 
     private void listenToCallers() {
@@ -698,17 +684,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
 
     @Override
     public CompletionStage<ProposalResult> proposeBlank() {
-        return running().proposer.proposeBlank(Set.of());
-    }
-
-    /**
-     * As {@link #proposeBlank}, for a learner that joins again, and answers nothing until it has.
-     * Internal.
-     *
-     * @hidden
-     */
-    public CompletionStage<ProposalResult> proposeBlankFor(NodeId learner) {
-        return running().proposer.proposeBlank(Set.of(learner));
+        return running().proposer.proposeBlank();
     }
 
     @Override
@@ -731,7 +707,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
             return Optional.of(
                     "its log has no space for its next segment; enlarge the disk, or delete other files on it");
         }
-        return hasSubmitted ? running().proposer.obstacle(true) : Optional.empty();
+        return hasSubmitted ? running().proposer.obstacle() : Optional.empty();
     }
 
     @Override
@@ -793,15 +769,6 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         undo.ifPresent(Undo::close);
         deduplicator.spilled().clear();
         lanes.close();
-    }
-
-    /**
-     * Whether all members are known to apply this replica's commands in order. Internal.
-     *
-     * @hidden
-     */
-    public boolean keepsOrder() {
-        return clocks.announcements().mayOrder();
     }
 
     /**

@@ -87,11 +87,6 @@ final class Route {
         return fresh;
     }
 
-    /** See {@link Announcements#mayOrder}. */
-    boolean mayOrder() {
-        return clocks.announcements().mayOrder();
-    }
-
     /** The limit of idempotency keys for a command that is sent now. */
     int keysMax() {
         return keysMax.getAsInt();

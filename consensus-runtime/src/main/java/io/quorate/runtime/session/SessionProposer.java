@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -25,8 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Proposes session commands to the local engine, for this replica and for peers that forward them.
  *
- * <p>An older build without sessions would pass these commands to its state machine undecoded. So
- * the group's first session command is proposed only once no member can be running such a build.
+ * <p>A state that survives restarts without its sessions could not restart after such a command. So
+ * the group's first one is proposed only once no member is known, or likely, to have such a state.
  */
 final class SessionProposer {
 
@@ -70,7 +69,7 @@ final class SessionProposer {
     }
 
     private void relayTogether(Run commands, Consumer<Run> callback) {
-        propose(commands.bodies(), true, Set.of())
+        propose(commands.bodies())
                 .thenAccept(results ->
                         callback.accept(commands.answeredBy(outcomesOf(commands, results))))
                 .exceptionally(failure -> {
@@ -79,18 +78,14 @@ final class SessionProposer {
                 });
     }
 
-    /**
-     * @param unchecked members that need not show that they support the command
-     */
-    CompletionStage<ProposalResult> proposeBlank(Set<NodeId> unchecked) {
-        return propose(List.of(new SessionCommand.Blank().encode()), false, unchecked)
-                .thenApply(results -> results.get(0));
+    CompletionStage<ProposalResult> proposeBlank() {
+        return engine.proposeAll(List.of(new SessionCommand.Blank().encode()))
+                .thenApply(List::getFirst);
     }
 
-    private CompletionStage<List<ProposalResult>> propose(
-            List<Bytes> commands, boolean needsRows, Set<NodeId> unchecked) {
-        if (isChecked(needsRows)) {
-            return proposeChecked(commands, needsRows);
+    private CompletionStage<List<ProposalResult>> propose(List<Bytes> commands) {
+        if (deduplicator.isInUse()) {
+            return stamper.proposeAll(commands);
         }
         // A linearizable read brings the local state up to date. That state then shows whether the
         // group has already opened a session, or applied commands that were proposed without one.
@@ -99,68 +94,46 @@ final class SessionProposer {
                     Optional<ConsensusError> obstacle =
                             read instanceof ReadResult.Refused refused
                                     ? Optional.of(refused.error())
-                                    : obstacle(needsRows, unchecked)
-                                            .map(ConsensusError.Invalid::new);
+                                    : obstacle().map(ConsensusError.Invalid::new);
                     return obstacle.isPresent()
                             ? CompletableFuture.completedStage(
                                     Collections.nCopies(
                                             commands.size(),
                                             new ProposalResult.Refused(obstacle.get())))
-                            : proposeChecked(commands, needsRows);
+                            : stamper.proposeAll(commands);
                 });
     }
 
-    private CompletionStage<List<ProposalResult>> proposeChecked(
-            List<Bytes> commands, boolean needsRows) {
-        return needsRows ? stamper.proposeAll(commands) : engine.proposeAll(commands);
-    }
-
-    /**
-     * Whether a session command that the group has already decided proves that all members support
-     * the command about to be proposed, so that the members need not be checked.
-     *
-     * @param needsRows whether the command to be proposed needs state machines that can store
-     *     sessions, which a no-op does not
-     */
-    private boolean isChecked(boolean needsRows) {
-        return deduplicator.isInUse() || (!needsRows && clocks.wasBlankDecided());
-    }
-
     /** Why the members do not allow the group's first session command; empty if they do. */
-    Optional<String> obstacle(boolean needsRows) {
-        return obstacle(needsRows, Set.of());
-    }
-
-    private Optional<String> obstacle(boolean needsRows, Set<NodeId> unchecked) {
-        if (isChecked(needsRows)) {
+    Optional<String> obstacle() {
+        if (deduplicator.isInUse()) {
             return Optional.empty();
         }
         Membership members = engine.status().membership();
         clocks.poll(members, nanoTime.getAsLong());
         return members.members().stream()
-                .filter(member -> !unchecked.contains(member.id()))
-                .flatMap(member -> obstacleAt(member.id(), needsRows).stream())
+                .flatMap(member -> obstacleAt(member.id()).stream())
                 .findFirst();
     }
 
     /**
      * Why a member prevents the group's first session command; empty if it does not. A member that
-     * is down is no obstacle in a group that has applied no commands yet: such a group is not being
-     * upgraded from an older build, and a majority must be able to start without that member.
+     * is down is no obstacle in a group that has applied no commands yet: it has no state that could
+     * survive, and a majority must be able to start without that member.
      */
-    private Optional<String> obstacleAt(NodeId id, boolean needsRows) {
-        if (needsRows && clocks.lacksRows(id)) {
+    private Optional<String> obstacleAt(NodeId id) {
+        if (clocks.lacksRows(id)) {
             return Optional.of(
                     "the state of node "
                             + id
                             + " survives restarts, so submit needs it to be a DurableStateMachine");
         }
-        if (clocks.mayLackSessions(id)
+        if (clocks.mayLackRows(id)
                 && (deduplicator.hasPlainCommands() || clocks.connected().contains(id))) {
             return Optional.of(
-                    "the group's first submit or election needs every member, and node "
+                    "the group's first submit needs every member, and node "
                             + id
-                            + " does not answer; start it with a version that supports them, or remove it");
+                            + " does not answer; start it, or remove it");
         }
         return Optional.empty();
     }

@@ -12,22 +12,19 @@ import org.junit.jupiter.api.Test;
 
 class AnnouncementsTest {
 
-    private static final int BYTES_OF_0_4_0 = Integer.BYTES + Long.BYTES;
-    private static final int BYTES = BYTES_OF_0_4_0 + 1 + Long.BYTES;
-
     @Test
-    void onlyABuildThatKnowsRemoteCallersAnnouncesAClientAddress() {
+    void aPeerAnnouncesItsClientAddress() {
         Announcements peer = new Announcements(NodeId.of(2), 0, () -> 0, () -> 0);
         peer.setClientAddress(() -> "host2:7300");
         Announcements heard = new Announcements(NodeId.of(1), 0, () -> 0, () -> 0);
 
         heard.read(NodeId.of(2), Fields.write(peer::writeOwn).asByteBuffer());
-        heard.read(NodeId.of(3), ByteBuffer.allocate(BYTES));
+        heard.read(NodeId.of(3), ByteBuffer.allocate(Announcements.BYTES_MIN));
 
         assertThat(heard.clientAddressOf(NodeId.of(2))).isEqualTo("host2:7300");
-        assertThat(heard.knowsCallers(NodeId.of(2), 0)).contains(true);
-        assertThat(heard.knowsCallers(NodeId.of(3), 0)).contains(false);
-        assertThat(heard.knowsCallers(NodeId.of(4), 0)).isEmpty();
+        assertThat(heard.clientAddressOf(NodeId.of(3))).isEmpty();
+        assertThat(heard.wasHeard(NodeId.of(3), 0)).isTrue();
+        assertThat(heard.wasHeard(NodeId.of(4), 0)).isFalse();
     }
 
     @Test
@@ -48,20 +45,5 @@ class AnnouncementsTest {
         assertThat(upgraded.hasOtherDecoder()).isFalse();
         upgraded.read(NodeId.of(2), current.asByteBuffer());
         assertThat(upgraded.hasOtherDecoder()).isTrue();
-    }
-
-    @Test
-    void callsAreOrderedOnlyOnceEveryMemberKnowsHow() {
-        Announcements heard = new Announcements(NodeId.of(1), 0, () -> 0, () -> 0);
-        heard.expect(Membership.initial(Member.voters("n1", "n2", "n3")));
-
-        heard.read(NodeId.of(2), ByteBuffer.allocate(BYTES));
-        assertThat(heard.mayOrder()).isFalse();
-        heard.read(NodeId.of(3), ByteBuffer.allocate(BYTES_OF_0_4_0));
-        assertThat(heard.mayOrder()).isFalse();
-        heard.read(NodeId.of(3), ByteBuffer.allocate(BYTES).putLong(BYTES - Long.BYTES, 7));
-        assertThat(heard.mayOrder()).as("while a peer knows later members").isFalse();
-        heard.read(NodeId.of(3), ByteBuffer.allocate(BYTES));
-        assertThat(heard.mayOrder()).isTrue();
     }
 }

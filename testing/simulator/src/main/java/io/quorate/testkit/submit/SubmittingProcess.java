@@ -89,9 +89,7 @@ final class SubmittingProcess implements SimServer.Instance {
 
     private void submit() {
         Requests.Request request = requests.next(random);
-        if (sessions.keepsOrder()) {
-            requests.requireOrder(request, highestApplied);
-        }
+        requests.requireOrder(request, highestApplied);
         boolean isLast = host.haveFaultsStopped();
         pending++;
         (isLast || random.chance(POSITION_SHARE)
@@ -143,7 +141,7 @@ final class SubmittingProcess implements SimServer.Instance {
     /**
      * Whether this process cannot be expected to complete a submit: none has succeeded yet, and a
      * node is down for good. In a group that has already applied proposed commands, the first
-     * submit needs every member to be up, to confirm that all of them support sessions.
+     * submit needs every member to be up, to confirm that all of them can store sessions.
      */
     private boolean isExcused() {
         return host.isAnyNodeLost() && requests.acknowledged() == 0;
