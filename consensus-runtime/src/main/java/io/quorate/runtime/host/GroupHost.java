@@ -78,8 +78,8 @@ public interface GroupHost extends EngineHost {
 
     /**
      * Internal. Whether the nodes' heartbeats stand in for the group's messages from a peer. They
-     * do while they arrive steadily, unless the peer is of a release that does not take part in
-     * that, or after {@code sinceNanos} has restarted or announced that it has stopped leading.
+     * do while they arrive steadily, unless the peer, after {@code sinceNanos}, has restarted or
+     * announced that it has stopped leading.
      *
      * @hidden
      */

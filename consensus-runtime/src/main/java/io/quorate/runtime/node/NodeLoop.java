@@ -311,7 +311,7 @@ final class NodeLoop {
                     peer.id(),
                     new NodeMessage.Heartbeat(
                             boot, balancer.leading(), balancer.lagging(), peer.takeReleased()));
-            if (peer.isCurrent() && node.peers().ticks() % CLOCK_TICKS == 0) {
+            if (node.peers().ticks() % CLOCK_TICKS == 0) {
                 node.send(
                         peer.id(),
                         new NodeMessage.Clock(node.environment().wallMillis().getAsLong()));

@@ -19,10 +19,8 @@ import java.util.List;
 sealed interface NodeMessage {
 
     /**
-     * What this build understands. It travels as the generation of each envelope, where older
-     * builds ignore it, and send 0. A node of version 1 takes {@link Bundle}s and {@link Clock}s,
-     * and its heartbeats stand in for those of its idle groups. One of version 2 takes {@link
-     * Added}.
+     * What this build understands. It travels as the generation of each envelope. Release 0.6.0
+     * sends 1, and a node of version 2 takes {@link Added}.
      */
     int VERSION = 2;
 
@@ -237,9 +235,7 @@ sealed interface NodeMessage {
         }
     }
 
-    /**
-     * The sender's wall clock, for all its groups. Only peers from {@link #VERSION} 1 on get it.
-     */
+    /** The sender's wall clock, for all its groups. */
     record Clock(long millis) implements NodeMessage {
         @Override
         public int kind() {

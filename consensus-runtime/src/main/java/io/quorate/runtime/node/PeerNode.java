@@ -8,8 +8,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +31,8 @@ final class PeerNode {
     /** How long a reading of the peer's clock is used. */
     private static final long CLOCK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final int UNKNOWN_VERSION = -1;
+    /** The version of a peer that has sent no heartbeat yet. */
+    private static final int UNKNOWN_VERSION = 0;
 
     private record Clock(long millis, long atNanos) {}
 
@@ -58,9 +57,9 @@ final class PeerNode {
      */
     private final Map<Integer, Integer> released = new TreeMap<>();
 
-    PeerNode(NodeId id, long nowNanos, Function<BooleanSupplier, PeerOutbox> outboxes) {
+    PeerNode(NodeId id, long nowNanos, PeerOutbox outbox) {
         this.id = id;
-        this.outbox = outboxes.apply(this::isCurrent);
+        this.outbox = outbox;
         this.restartedNanos = nowNanos;
         this.changedNanos = nowNanos;
     }
@@ -79,14 +78,6 @@ final class PeerNode {
         return outbox;
     }
 
-    /**
-     * Whether the peer's last heartbeat has announced {@link NodeMessage#VERSION} 1, or a later
-     * one.
-     */
-    boolean isCurrent() {
-        return version >= 1;
-    }
-
     boolean answersRollcalls() {
         return version >= 2;
     }
@@ -98,7 +89,7 @@ final class PeerNode {
 
     /** See {@link GroupHost#vouchesFor}. */
     boolean isSteady(long sinceNanos) {
-        return isCurrent() && silentTicks(sinceNanos) < STEADY_TICKS;
+        return version != UNKNOWN_VERSION && silentTicks(sinceNanos) < STEADY_TICKS;
     }
 
     void onClock(long millis, long nowNanos) {

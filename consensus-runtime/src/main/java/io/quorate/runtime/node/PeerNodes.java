@@ -125,10 +125,7 @@ final class PeerNodes {
     }
 
     private PeerNode newPeer(NodeId id) {
-        return new PeerNode(
-                id,
-                nanoTime.getAsLong(),
-                takesBundles -> new PeerOutbox(cluster, self, id, transport, takesBundles));
+        return new PeerNode(id, nanoTime.getAsLong(), new PeerOutbox(cluster, self, id, transport));
     }
 
     /**

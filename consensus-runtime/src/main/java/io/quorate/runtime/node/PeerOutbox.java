@@ -9,13 +9,12 @@ import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects what the groups send to one peer during a {@link Burst}, and sends it at the end: in
- * {@link Bundle}s if the peer has announced them, and else one by one. Thread-safe.
+ * Collects what the groups send to one peer during a {@link Burst}, and sends it at the end in
+ * {@link Bundle}s. Thread-safe.
  *
  * <p>Invariant: the messages leave in the order of their addition.
  */
@@ -30,24 +29,17 @@ final class PeerOutbox {
     private final NodeId self;
     private final NodeId peer;
     private final Transport transport;
-    private final BooleanSupplier takesBundles;
     private final Runnable flush = this::flush;
 
     // The following fields are guarded by this.
     private List<GroupMessage> unsent = new ArrayList<>();
     private boolean isSending;
 
-    PeerOutbox(
-            ClusterId cluster,
-            NodeId self,
-            NodeId peer,
-            Transport transport,
-            BooleanSupplier takesBundles) {
+    PeerOutbox(ClusterId cluster, NodeId self, NodeId peer, Transport transport) {
         this.cluster = cluster;
         this.self = self;
         this.peer = peer;
         this.transport = transport;
-        this.takesBundles = takesBundles;
     }
 
     /** Every thread that adds a message also flushes, so none waits for another thread's burst. */
@@ -82,10 +74,7 @@ final class PeerOutbox {
     }
 
     private void sendAll(List<GroupMessage> messages) {
-        int bytesMax =
-                takesBundles.getAsBoolean()
-                        ? Math.min(BUNDLE_BYTES_MAX, transport.payloadBytesMax())
-                        : 0;
+        int bytesMax = Math.min(BUNDLE_BYTES_MAX, transport.payloadBytesMax());
         int first = 0;
         long bytes = Bundle.sizeOf(messages.get(0));
         for (int next = 1; next < messages.size(); next++) {

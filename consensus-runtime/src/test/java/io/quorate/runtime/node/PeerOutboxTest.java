@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 class PeerOutboxTest {
 
     private final List<Envelope> sent = new ArrayList<>();
-    private boolean takesBundles = true;
     private int payloadBytesMax = 1 << 20;
     private Runnable beforeSend = () -> {};
     private final Transport transport =
@@ -33,12 +32,7 @@ class PeerOutboxTest {
                                             ? (Object) send((Envelope) arguments[1])
                                             : (Object) payloadBytesMax);
     private final PeerOutbox outbox =
-            new PeerOutbox(
-                    new ClusterId("test"),
-                    NodeId.of(1),
-                    NodeId.of(2),
-                    transport,
-                    () -> takesBundles);
+            new PeerOutbox(new ClusterId("test"), NodeId.of(1), NodeId.of(2), transport);
 
     private boolean send(Envelope envelope) {
         Runnable once = beforeSend;
@@ -90,7 +84,7 @@ class PeerOutboxTest {
 
     @Test
     void anOlderPeerGetsNoBundle() {
-        takesBundles = false;
+        payloadBytesMax = 1;
         addTogether(1, 0, 3);
         assertThat(sent)
                 .map(GroupMessage::of)
@@ -112,7 +106,7 @@ class PeerOutboxTest {
 
     @Test
     void aMessageThatArrivesDuringASendFollowsIt() {
-        takesBundles = false;
+        payloadBytesMax = 1;
         beforeSend = () -> outbox.add(message(9, 1));
         addTogether(1, 1);
         assertThat(groups()).isEqualTo("[[0], [1], [9]]");
@@ -132,7 +126,7 @@ class PeerOutboxTest {
 
     @Test
     void aFailedSendLosesOnlyItsOwnEnvelope() {
-        takesBundles = false;
+        payloadBytesMax = 1;
         beforeSend =
                 () -> {
                     throw new IllegalStateException("on purpose");

@@ -210,16 +210,9 @@ final class SharedLog {
                         && overview.get().getNodesList().stream().noneMatch(this::mayBeWitness));
     }
 
-    /**
-     * A peer without a log cannot know more of this one. One of 0.4.0 opens its log only for
-     * replicas.
-     */
+    /** A peer without a log cannot know more of this one. */
     private boolean mayBeWitness(NamespaceNode peer) {
-        boolean isIdleAndOld =
-                peer.getUp() && !peer.getRoom().hasLog() && peer.getReplicasCount() == 0;
-        return peer.getNode() != self
-                && catalog.known().containsLogs(peer.getNode())
-                && !isIdleAndOld;
+        return peer.getNode() != self && catalog.known().containsLogs(peer.getNode());
     }
 
     /**

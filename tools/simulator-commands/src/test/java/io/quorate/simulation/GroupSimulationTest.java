@@ -92,13 +92,6 @@ class GroupSimulationTest {
                         "node/HostedGroup",
                         ".map(this::withLineage)",
                         ""),
-                PlantedMistake.in("node/PeerOutbox", "bundles go to a peer of 0.5.0")
-                        .was("takesBundles.getAsBoolean()")
-                        .is("true"),
-                PlantedMistake.in("node/NodeLoop", "clock readings go to a peer of 0.5.0")
-                        .was("peer.isCurrent() &&")
-                        .is("")
-                        .soakOnly(),
                 PlantedMistake.in("node/PeerNode", "a node overlooks the rollback of a peer")
                         .was("version = itsVersion;")
                         .is("version = Math.max(version, itsVersion);"),

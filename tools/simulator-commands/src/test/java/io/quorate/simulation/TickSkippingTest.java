@@ -35,7 +35,6 @@ class TickSkippingTest {
     @EnumSource(
             names = {
                 "THIN_LOAD_IS_CALM",
-                "OLD_RELEASE_MISSES_NO_HEARTBEAT",
                 "FOLLOWER_COUNTS_THE_SILENCE",
                 "NEEDED_VOTER_IS_NOT_REMOVED",
                 "STALE_READS_KEEP_THEIR_BOUND"
@@ -112,12 +111,6 @@ class TickSkippingTest {
                                 .is(""),
                         SkippingRule.LAGGING_FOLLOWER_CATCHES_UP,
                         "catches up after"),
-                arguments(
-                        in("host/TickSkipping", "a leader skips beside a follower of 0.5.0")
-                                .was("&& host.vouchesFor(peer.id(), now)")
-                                .is(""),
-                        SkippingRule.OLD_RELEASE_MISSES_NO_HEARTBEAT,
-                        "sleeps or elects"),
                 arguments(
                         in(
                                         "host/TickSkipping",

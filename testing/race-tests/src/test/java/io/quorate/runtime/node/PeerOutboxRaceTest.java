@@ -46,8 +46,7 @@ class PeerOutboxRaceTest {
                                     Replicas.CLUSTER,
                                     Replicas.ONE,
                                     Replicas.TWO,
-                                    network.transportOf(Replicas.ONE),
-                                    () -> true);
+                                    network.transportOf(Replicas.ONE));
                     concurrently(
                             () -> {
                                 outbox.add(message(1));

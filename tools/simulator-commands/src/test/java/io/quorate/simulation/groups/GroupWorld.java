@@ -41,7 +41,7 @@ final class GroupWorld implements SimServer {
     private final boolean hasLeases;
     private final boolean mixesReleases;
 
-    /** Whether each node's last process has behaved like one of 0.5.0. */
+    /** Whether each node's last process has behaved like one of 0.6.0. */
     private final Map<NodeId, Boolean> wasOld = new TreeMap<>();
 
     private long nextChangeMillis = CHANGE_MILLIS;
@@ -57,19 +57,19 @@ final class GroupWorld implements SimServer {
         return hasLeases;
     }
 
-    /** Whether some processes behave like those of 0.5.0, which answer no rollcall. */
+    /** Whether some processes behave like those of 0.6.0, which answer no rollcall. */
     boolean mixesReleases() {
         return mixesReleases;
     }
 
-    /** Draws whether a node's next process behaves like one of 0.5.0. */
-    boolean bootsOldRelease(NodeId node) {
+    /** Draws whether a node's next process behaves like one of 0.6.0. */
+    NodeTransport.Version drawVersion(NodeId node) {
         boolean isOld = mixesReleases && random.chance(0.4);
         Boolean before = wasOld.put(node, isOld);
         if (before != null && before != isOld) {
             count(isOld ? "rollbacks" : "upgrades");
         }
-        return isOld;
+        return isOld ? NodeTransport.Version.OF_0_6_0 : NodeTransport.Version.CURRENT;
     }
 
     /** How often something has happened, by its name. */

@@ -39,29 +39,26 @@ final class LinkedCluster {
     private static final long TASK_NANOS = 20_000;
     private static final long PATIENCE_MILLIS = 20_000;
 
-    /**
-     * @param oldNodes the nodes that behave like those of 0.5.0, and so skip no ticks
-     */
     record Setup(
             String engine,
             Map<String, String> settings,
             int groups,
             long roundTripMillis,
             long syncMillis,
-            List<Integer> oldNodes) {
+            boolean skipsTicks) {
 
         static Setup of(String engine, int groups) {
-            return new Setup(engine, Map.of(), groups, 2, 1, List.of());
+            return new Setup(engine, Map.of(), groups, 2, 1, true);
         }
 
         Setup withDelays(long roundTrip, long sync) {
-            return new Setup(engine, settings, groups, roundTrip, sync, oldNodes);
+            return new Setup(engine, settings, groups, roundTrip, sync, skipsTicks);
         }
 
         Setup with(String setting, String value) {
             Map<String, String> all = new TreeMap<>(settings);
             all.put(setting, value);
-            return new Setup(engine, all, groups, roundTripMillis, syncMillis, oldNodes);
+            return new Setup(engine, all, groups, roundTripMillis, syncMillis, skipsTicks);
         }
 
         /** Elections are due after two to four seconds. */
@@ -71,8 +68,8 @@ final class LinkedCluster {
                     : with("election_timeout", "2s");
         }
 
-        Setup withOldNodes(Integer... ids) {
-            return new Setup(engine, settings, groups, roundTripMillis, syncMillis, List.of(ids));
+        Setup withoutSkipping() {
+            return new Setup(engine, settings, groups, roundTripMillis, syncMillis, false);
         }
     }
 

@@ -112,7 +112,9 @@ final class LinkedNode extends Computer {
             NodeTransport transport =
                     new NodeTransport(
                             parts,
-                            cluster.setup().oldNodes().contains(id().value()),
+                            cluster.setup().skipsTicks()
+                                    ? NodeTransport.Version.CURRENT
+                                    : NodeTransport.Version.UNKNOWN,
                             peer -> false);
             boot(() -> {
                 transport().start();

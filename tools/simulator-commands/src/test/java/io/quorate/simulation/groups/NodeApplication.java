@@ -49,7 +49,7 @@ final class NodeApplication implements SimServer.Instance {
         this.stored = stored;
         this.process = NodeProcess.of(host, world::count);
         this.transport =
-                new NodeTransport(process, world.bootsOldRelease(host.id()), peer -> false);
+                new NodeTransport(process, world.drawVersion(host.id()), peer -> false);
     }
 
     @Override

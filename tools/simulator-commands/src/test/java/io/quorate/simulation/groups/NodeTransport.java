@@ -21,20 +21,31 @@ import java.util.function.Predicate;
 
 /**
  * The process's transport, which it may share with the simulation's own engine, with a list of
- * peers of its own. It checks that bundles, clock readings and rollcalls go only to peers that have
- * announced them.
- *
- * <p>It can make its node behave like one of 0.5.0. That announces no version, ignores those of its
- * peers, and so skips no ticks. It loses those messages.
+ * peers of its own. It can make its node behave like one of another {@link Version}.
  */
 final class NodeTransport implements Transport {
+
+    /** Which version of the messages between nodes a node sends, and reads from its peers. */
+    enum Version {
+        CURRENT(Integer.MAX_VALUE),
+        /** Such a node loses the rollcalls. */
+        OF_0_6_0(1),
+        /** Such a node takes no heartbeat for those of the groups, and so skips no ticks. */
+        UNKNOWN(0);
+
+        private final int max;
+
+        Version(int max) {
+            this.max = max;
+        }
+    }
+
     private static final int HEARTBEAT = 0;
-    private static final int CLOCK = 10;
     private static final int ADDED = 11;
 
     private final NodeProcess process;
     private final Transport shared;
-    private final boolean isOld;
+    private final Version version;
     private final Predicate<NodeId> isGone;
     private final Map<Integer, Long> receivedMillis = new HashMap<>();
 
@@ -45,13 +56,12 @@ final class NodeTransport implements Transport {
     private List<NodeId> peers = List.of();
 
     /**
-     * @param isOld whether the node behaves like one of 0.5.0
      * @param isGone whether a peer's node has ended for good, although its process runs
      */
-    NodeTransport(NodeProcess process, boolean isOld, Predicate<NodeId> isGone) {
+    NodeTransport(NodeProcess process, Version version, Predicate<NodeId> isGone) {
         this.process = process;
         this.shared = process.transport();
-        this.isOld = isOld;
+        this.version = version;
         this.isGone = isGone;
     }
 
@@ -65,7 +75,7 @@ final class NodeTransport implements Transport {
         listening.add(number);
         PromptListener observed =
                 (channel, envelope, presented) -> {
-                    if (!(isOld && needsAnnouncement(envelope))) {
+                    if (version == Version.CURRENT || !isRollcall(envelope)) {
                         Envelope read = asOfItsRelease(envelope);
                         receive(read, () -> listener.onEnvelope(channel, read, presented));
                     }
@@ -105,18 +115,16 @@ final class NodeTransport implements Transport {
         return groups;
     }
 
-    private static boolean needsAnnouncement(Envelope envelope) {
-        return envelope.group() == ReservedGroups.HOSTED_BUNDLES
-                || (envelope.group() == ReservedGroups.HOSTED_NODES
-                        && (envelope.kind() == CLOCK || envelope.kind() == ADDED));
+    private static boolean isRollcall(Envelope envelope) {
+        return envelope.group() == ReservedGroups.HOSTED_NODES && envelope.kind() == ADDED;
     }
 
     private Envelope asOfItsRelease(Envelope envelope) {
-        return isOld && envelope.group() == ReservedGroups.HOSTED_NODES
+        return envelope.group() == ReservedGroups.HOSTED_NODES
                 ? new Envelope(
                         envelope.cluster(),
                         envelope.group(),
-                        0,
+                        Math.min(envelope.generation(), version.max),
                         envelope.from(),
                         envelope.to(),
                         envelope.kind(),
@@ -131,7 +139,7 @@ final class NodeTransport implements Transport {
 
     @Override
     public boolean send(Channel channel, Envelope envelope) {
-        if (needsAnnouncement(envelope) && announced.getOrDefault(envelope.to(), 0) == 0) {
+        if (isRollcall(envelope) && announced.getOrDefault(envelope.to(), 0) < 2) {
             process.violations()
                     .accept(
                             "node %s sends node %s a kind of message that it has not announced"

@@ -100,7 +100,9 @@ final class ReplacementApplication implements SimServer.Instance {
         NodeProcess process = NodeProcess.of(host, world::count);
         NodeTransport transport =
                 new NodeTransport(
-                        process, false, peer -> world.isLost && peer.equals(world.lost().id()));
+                        process,
+                        NodeTransport.Version.CURRENT,
+                        peer -> world.isLost && peer.equals(world.lost().id()));
         GroupNode started =
                 new NodeBoot(process, listed, transport, Set.of(), NodeBoot.Scale.small(false))
                         .start();

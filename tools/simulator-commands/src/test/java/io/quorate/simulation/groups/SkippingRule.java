@@ -34,7 +34,6 @@ public enum SkippingRule {
             (engine, seed) -> thinLoad(Setup.of(engine, 4).withDelays(2, 100), seed, 19)),
     THIN_LOAD_IS_CALM_WITH_BOTH(
             (engine, seed) -> thinLoad(Setup.of(engine, 4).withDelays(200, 100), seed, 33)),
-    OLD_RELEASE_MISSES_NO_HEARTBEAT(SkippingRule::mixedReleases),
     SILENCE_OF_A_DEAD_PEER_GROWS(SkippingRule::deadPeer),
     SILENCE_OF_A_CLOSED_REPLICA_GROWS(SkippingRule::closedFollower),
     NEEDED_VOTER_IS_NOT_REMOVED(SkippingRule::removalBesideSilentPeer),
@@ -104,16 +103,6 @@ public enum SkippingRule {
         long perWrite =
                 (cluster.engineMessages() - messagesBefore) / (cluster.writes() - writesBefore);
         cluster.require(perWrite <= messagesPerWriteMax, "a write takes " + perWrite + " messages");
-    }
-
-    private static void mixedReleases(String engine, long seed) {
-        for (int old : List.of(1, 3)) {
-            LinkedCluster cluster =
-                    new LinkedCluster(Setup.of(engine, 2).withOldNodes(old), seed).start();
-            keepLeaderAwake(cluster);
-            writeThinly(cluster);
-            requireCalm(cluster, 5_000);
-        }
     }
 
     /** Operations take a contact that does not age for a sign of life. */
@@ -235,10 +224,9 @@ public enum SkippingRule {
     /** Node 1 gets no request, since scripts close its replicas. */
     private static void writeThinly(LinkedCluster cluster) {
         // Without skipping, only short pauses keep a group awake.
-        boolean isOld = cluster.setup().oldNodes().size() == cluster.nodes().size();
         cluster.repeat(
                 100,
-                isOld ? 200 : 1_500,
+                cluster.setup().skipsTicks() ? 1_500 : 200,
                 group -> cluster.write(cluster.node(2 + cluster.random().below(2)), group));
     }
 
@@ -259,7 +247,7 @@ public enum SkippingRule {
         LinkedCluster skipping = new LinkedCluster(setup, seed).start();
         double with = millis.applyAsDouble(skipping);
         double without =
-                millis.applyAsDouble(new LinkedCluster(setup.withOldNodes(1, 2, 3), seed).start());
+                millis.applyAsDouble(new LinkedCluster(setup.withoutSkipping(), seed).start());
         skipping.require(
                 with <= without + slackMillis,
                 "a fail-over takes %.0f ms, and %.0f ms without skipping".formatted(with, without));
@@ -317,7 +305,7 @@ public enum SkippingRule {
                             + millisToFailOver(
                                     cluster,
                                     calm -> {
-                                        if (calm.setup().oldNodes().isEmpty()) {
+                                        if (calm.setup().skipsTicks()) {
                                             requireCalm(calm, 4_000);
                                         }
                                         atNode1(calm, ReplicaRuntime.Group::close);
