@@ -240,7 +240,7 @@ final class CatchUp {
         boolean anyNew = acceptor.learn(learned.items(), learner.decided(), effects);
         learner.advance(effects);
         if (anyNew && request.peer().isEmpty() && learner.firstMissing() <= learned.decided()) {
-            if (isAnswer && !isSearching && origin.keepsHoles() && window.isWorthFilling()) {
+            if (isAnswer && !isSearching && window.isWorthFilling()) {
                 requestAhead(from, learned.decided(), effects);
             } else {
                 requestMissing(from, effects);

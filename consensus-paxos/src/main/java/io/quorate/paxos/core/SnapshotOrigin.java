@@ -26,9 +26,6 @@ final class SnapshotOrigin {
     private boolean installing;
     private long silentTicks;
 
-    /** Whether the peer has followed an installed snapshot with another. */
-    private boolean hasRepeated;
-
     SnapshotOrigin(int electionTicks, Duration tick) {
         this.timeoutTicks =
                 Math.max((long) ELECTION_TIMEOUTS_MIN * electionTicks, TIMEOUT_MIN.dividedBy(tick));
@@ -47,16 +44,7 @@ final class SnapshotOrigin {
         return peer == null || peer.equals(from);
     }
 
-    /**
-     * Whether several requests may be open. A peer up to 0.5.0 may drop the slots before the latest
-     * one, which shows when it offers another snapshot.
-     */
-    boolean keepsHoles() {
-        return peer == null || !hasRepeated;
-    }
-
     void onOfferAccepted(NodeId from) {
-        hasRepeated = from.equals(peer) && (hasRepeated || !installing);
         peer = from;
         installing = true;
         silentTicks = 0;

@@ -3,7 +3,6 @@ package io.quorate.paxos.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Several requests may be open after a snapshot, without its origin dropping a hole. */
@@ -19,19 +18,5 @@ class RecentRequestsTest {
 
         assertThat(recent.add(PEER, 100)).isEqualTo(2);
         assertThat(recent.add(NodeId.of(3), 100)).isEqualTo(100);
-    }
-
-    @Test
-    void anOriginThatSendsASecondSnapshotGetsOneRequestAtATime() {
-        SnapshotOrigin origin = new SnapshotOrigin(50, Duration.ofMillis(10));
-        origin.onOfferAccepted(PEER);
-        origin.onOfferAccepted(PEER);
-        origin.onInstalled(PEER);
-        assertThat(origin.keepsHoles()).isTrue();
-
-        origin.onOfferAccepted(PEER);
-        origin.onOfferAccepted(PEER);
-        origin.onInstalled(PEER);
-        assertThat(origin.keepsHoles()).isFalse();
     }
 }

@@ -4,8 +4,8 @@ import static io.quorate.runtime.Invariant.check;
 
 /**
  * The bytes that a request asks for. Both numbers travel in the offset field of a message, the size
- * in its high bits, and the answer repeats that field. To releases up to 0.5.0, a sized range lies
- * beyond the end of the snapshot.
+ * in its high bits, and the answer repeats that field. A receiver of 0.6.0 falls back to plain
+ * ranges when its first requests are lost.
  *
  * @param bytes 0 in a plain range, whose size the sender chooses
  */

@@ -36,7 +36,6 @@ public final class SnapshotFetcher {
     private final NodeId peer;
     private final SnapshotInfo snapshot;
     private final ChunkWriter writer;
-    private final RequestForm form;
     private final TransferTimer timer;
     private final TransferBudget budget;
     private final Requester requester;
@@ -46,6 +45,9 @@ public final class SnapshotFetcher {
 
     /** Null until the writer is open. */
     private @Nullable TransferWindow window;
+
+    /** The size of the peer's chunks, as far as it is known. */
+    private int chunkBytesMax = ChunkRange.BYTES_MAX;
 
     private long received;
     private long sentNanos;
@@ -62,7 +64,7 @@ public final class SnapshotFetcher {
     /** Whether the answer to a probe has overtaken the next chunk. */
     private boolean isLost;
 
-    /** Whether the peer will not answer the open requests as they were meant. */
+    /** Whether the open requests are larger than the peer's chunks. */
     private boolean isMisread;
 
     /**
@@ -80,25 +82,16 @@ public final class SnapshotFetcher {
             TransferBudget budget,
             Requester requester)
             throws IOException {
-        this(
-                peer,
-                new ChunkWriter(store, snapshot, ChunkWriter.Task::run),
-                0,
-                timer,
-                budget,
-                requester);
+        this(peer, new ChunkWriter(store, snapshot, ChunkWriter.Task::run), timer, budget, requester);
     }
 
     /**
      * Starts or resumes a transfer that leaves the disk to its writer's lane. Call {@link #poll}
      * after each task of that lane that {@linkplain ChunkWriter#isAwaited is awaited}.
-     *
-     * @param plainBytes what the protocol returns for a plain {@link ChunkRange}; 0 for one chunk
      */
     public SnapshotFetcher(
             NodeId peer,
             ChunkWriter writer,
-            int plainBytes,
             TransferTimer timer,
             TransferBudget budget,
             Requester requester)
@@ -106,7 +99,6 @@ public final class SnapshotFetcher {
         this.peer = peer;
         this.snapshot = writer.snapshot();
         this.writer = writer;
-        this.form = new RequestForm(plainBytes);
         this.timer = timer;
         this.budget = budget;
         this.requester = requester;
@@ -141,13 +133,14 @@ public final class SnapshotFetcher {
         }
         if (left == 0) {
             isLost |= isProbing;
-        } else if (!bytes.isEmpty()) {
-            isMisread |= form.onChunk(range, bytes.size(), bytes.size() == left);
-            take(window, range.offset(), bytes);
-        } else if (form.serves(range)) {
+        } else if (bytes.isEmpty()) {
             throw new IOException("its sender no longer has it");
         } else {
-            isMisread |= form.fallBack();
+            if (bytes.size() < left && bytes.size() < Math.min(range.bytes(), chunkBytesMax)) {
+                chunkBytesMax = bytes.size();
+                isMisread = true;
+            }
+            take(window, range.offset(), bytes);
         }
     }
 
@@ -168,16 +161,6 @@ public final class SnapshotFetcher {
                 received += fresh.size();
             }
         }
-    }
-
-    /**
-     * Reports a message that has followed the peer's chunks on their channel. It stands in for the
-     * answer to a probe, which the hosts of releases up to 0.5.0 do not send.
-     *
-     * @param sinceNanos the peer has sent it after it had the requests up to this time
-     */
-    public void onSignOfLife(long sinceNanos) {
-        hasGap |= !form.isSized() && timer.isLate(sinceNanos);
     }
 
     /**
@@ -233,20 +216,15 @@ public final class SnapshotFetcher {
         isProbing = !hasGap && !isLost;
         hasGap = false;
         if (isProbing) {
-            send(form.range(snapshot.size(), 1), nowNanos);
-            return;
-        }
-        open.onLoss();
-        if (!form.isSized()) {
-            // The sized requests may have been lost instead of ignored, so the peer gets another.
-            form.fallBack();
-            send(new ChunkRange(received, 1), nowNanos);
+            send(new ChunkRange(snapshot.size(), 1), nowNanos);
+        } else {
+            open.onLoss();
         }
     }
 
     private void requestAhead(TransferWindow open, long nowNanos) {
         while (open.requested() < snapshot.size() && open.hasRoom()) {
-            int size = form.bytesFor(open.requestBytes());
+            int size = Math.min(open.requestBytes(), chunkBytesMax);
             int bytes = (int) Math.min(size, snapshot.size() - open.requested());
             long heldBytes = open.requested() - received + writer.unwrittenBytes();
             if (heldBytes >= budget.windowBytesMax()) {
@@ -256,7 +234,7 @@ public final class SnapshotFetcher {
             if (!budget.requested().tryReserve(bytes, nowNanos)) {
                 break;
             }
-            send(form.range(open.request(bytes, nowNanos), bytes), nowNanos);
+            send(new ChunkRange(open.request(bytes, nowNanos), bytes), nowNanos);
         }
         if (open.isEmpty()) {
             keepAlive(nowNanos);

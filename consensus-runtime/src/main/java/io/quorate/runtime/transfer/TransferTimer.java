@@ -74,11 +74,6 @@ public final class TransferTimer {
         return nowNanos - lastProgressNanos;
     }
 
-    /** Whether the transfer has made no progress for the first retry interval. */
-    boolean isLate(long nowNanos) {
-        return silentNanos(nowNanos) > retryNanos;
-    }
-
     public boolean isRetryDue(long nowNanos) {
         return nowNanos - lastActivityNanos > retryNanos * Math.max(1, retryFactor);
     }

@@ -12,8 +12,7 @@
  *       says what is late, and its {@link ChunkWriter} stores the bytes.
  *   <li>The sender: a {@link ChunkReader} answers the requests for one snapshot, and a {@link
  *       SnapshotSource} opens and closes readers for peers that come unannounced.
- *   <li>The wire: a {@link ChunkRange} is what a request asks for. {@link RequestForm} falls back
- *       to the requests of releases up to 0.5.0.
+ *   <li>The wire: a {@link ChunkRange} is what a request asks for.
  * </ul>
  *
  * <p>Internal: the module does not export this package.

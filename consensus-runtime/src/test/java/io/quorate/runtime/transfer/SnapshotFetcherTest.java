@@ -46,9 +46,6 @@ class SnapshotFetcherTest {
     private long now = -5 * SECOND;
     private final SnapshotSource source = source(CHUNK_BYTES);
 
-    /** Whether the source takes a sized range for an offset, as releases up to 0.5.0 do. */
-    private boolean isSourceOld;
-
     private Storage storage;
     private SnapshotStore from;
     private SnapshotStore to;
@@ -92,20 +89,7 @@ class SnapshotFetcherTest {
         assertThat(to.current()).contains(snapshot);
     }
 
-    @Test
-    void arrivesFromASourceThatKnowsOnlyPlainRanges() throws IOException {
-        isSourceOld = true;
-        SnapshotFetcher fetcher = fetcher(take(10, "a state of more than one chunk"));
-        int served = 0;
-        for (; !fetcher.poll(now); served++) {
-            fetcher.onChunk(SERVER, serve());
-        }
-
-        assertThat(read(to)).isEqualTo("a state of more than one chunk");
-        assertThat(served).as("one refusal, and each chunk once").isEqualTo(6);
-    }
-
-    /** Such a peer asks again after each chunk that the sender's rate has delayed. */
+    /** A peer of 0.6.0 that has fallen back to plain ranges may ask again after each chunk. */
     @Test
     void aPlainRangeThatIsBeingSentIsNotQueuedAgain() throws IOException {
         ArrayDeque<Runnable> lane = new ArrayDeque<>();
@@ -166,7 +150,6 @@ class SnapshotFetcherTest {
     void failsWhenTheSourceNoLongerHasIt() throws IOException {
         SnapshotFetcher fetcher = fetcher(take(10, "the older state"));
         take(20, "the newer state");
-        step(fetcher);
         assertThatThrownBy(() -> step(fetcher)).hasMessageContaining("no longer has it");
     }
 
@@ -339,11 +322,7 @@ class SnapshotFetcherTest {
 
     private Chunk serve() {
         Request request = requests.remove();
-        boolean isRefused = isSourceOld && ChunkRange.decode(request.offset()).isSized();
-        return new Chunk(
-                request.position(),
-                request.offset(),
-                isRefused ? Bytes.EMPTY : read(1, from, request));
+        return new Chunk(request.position(), request.offset(), read(1, from, request));
     }
 
     private SnapshotSource source(int chunkBytes) {

@@ -45,8 +45,6 @@ final class SnapshotReceiver {
         /** Runs {@code action} on the loop lane. */
         void onLoop(Runnable action);
 
-        long roundTripNanos();
-
         /** Reports that the snapshot is stored and restored. Called on the loop lane. */
         void snapshotInstalled(NodeId from, SnapshotInfo snapshot);
 
@@ -74,7 +72,6 @@ final class SnapshotReceiver {
                     new SnapshotFetcher(
                             from,
                             writer,
-                            HostMessages.PLAIN_FETCH_BYTES,
                             timer,
                             budget,
                             (position, offset) ->
@@ -148,9 +145,6 @@ final class SnapshotReceiver {
         Incoming transfer = incoming;
         if (transfer != null) {
             boolean same = transfer.from.equals(from) && transfer.snapshot.equals(snapshot);
-            if (same) {
-                transfer.fetcher.onSignOfLife(lanes.nanoTime() - host.roundTripNanos());
-            }
             if (same || isInstalling()) {
                 return;
             }

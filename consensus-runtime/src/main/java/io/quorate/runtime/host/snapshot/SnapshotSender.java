@@ -39,12 +39,6 @@ final class SnapshotSender<M> {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
 
     /**
-     * The timeout of a transfer once the peer has requested the last bytes of the snapshot. It is
-     * long because peers that run older releases send nothing while they install the snapshot.
-     */
-    static final long INSTALL_NANOS = 60 * TransferTimer.TIMEOUT_NANOS;
-
-    /**
      * After a new snapshot has cancelled the export of a checkpoint, further snapshots are
      * postponed for this long, so that the waiting peer has time to start fetching the new one.
      */
@@ -70,12 +64,6 @@ final class SnapshotSender<M> {
             this.announcement = announcement;
             this.timer = new TransferTimer(nowNanos);
         }
-
-        boolean isTimedOut(long nowNanos, boolean mayBeOldPeer) {
-            return (isEndRequested && mayBeOldPeer)
-                    ? timer.silentNanos(nowNanos) > INSTALL_NANOS
-                    : timer.isTimedOut(nowNanos);
-        }
     }
 
     private final SnapshotStore store;
@@ -85,7 +73,6 @@ final class SnapshotSender<M> {
     private final RateLimit rate;
     private final Loop<M> loop;
     private final Permits.Holder permit;
-    private final boolean mayHaveOldPeers;
     private final Map<NodeId, Outgoing> transfers = new TreeMap<>();
 
     /** When each peer was last sent an offer. An entry is removed when the next offer is due. */
@@ -108,7 +95,6 @@ final class SnapshotSender<M> {
             Loop<M> loop,
             Permits.Holder permit) {
         int payloadBytesMax = context.transport().payloadBytesMax();
-        this.mayHaveOldPeers = context.host().isEmpty();
         this.permit = permit;
         this.store = store;
         this.lanes = lanes;
@@ -340,10 +326,7 @@ final class SnapshotSender<M> {
         Map<NodeId, Outgoing> over = new TreeMap<>();
         transfers.forEach((to, outgoing) -> {
             boolean isReplaced = outgoing.reader == null && !isCurrent(outgoing.snapshot);
-            // A peer that has been silent for the whole timeout does not count as fetching:
-            // a fetching peer would have repeated its request long before.
-            outgoing.fetching &= !outgoing.timer.isTimedOut(now);
-            if (isReplaced || outgoing.isTimedOut(now, mayHaveOldPeers)) {
+            if (isReplaced || outgoing.timer.isTimedOut(now)) {
                 over.put(to, outgoing);
             } else {
                 offerIfDue(to, outgoing);

@@ -370,11 +370,6 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
     }
 
     @Override
-    public long roundTripNanos() {
-        return loop.roundTripNanos();
-    }
-
-    @Override
     public Bytes headerFor(long position) {
         Invariant.check(
                 position <= pipeline.decided(),

@@ -192,7 +192,7 @@ class SnapshotTransferTest {
             beginTransfer(sender, receiver);
             arriveWithoutDisk(take(sender), receiver);
 
-            for (long waited = 0; waited < 2 * SnapshotSender.INSTALL_NANOS; waited += 5 * SECOND) {
+            for (long waited = 0; waited < 1_200 * SECOND; waited += 5 * SECOND) {
                 receiver.lanes.skip(5 * SECOND);
                 sender.lanes.pass(5 * SECOND);
                 arriveWithoutDisk(take(sender).subList(0, 1), receiver);
@@ -203,20 +203,6 @@ class SnapshotTransferTest {
             receiver.lanes.runAll();
             exchange(sender, receiver, envelope -> true);
             assertInstalled(sender, receiver);
-        }
-    }
-
-    /** Receivers of older releases are silent while they install. */
-    @Test
-    void aReceiverThatHasAllBytesMayBeSilentForMinutes() {
-        try (Rig sender = withSnapshot(0);
-                Rig receiver = Rig.started(Rig.TWO)) {
-            beginTransfer(sender, receiver);
-
-            sender.lanes.pass(SnapshotSender.INSTALL_NANOS - SECOND);
-            assertThat(sent(sender)).isEmpty();
-            sender.lanes.pass(2 * SECOND);
-            assertThat(sent(sender)).containsExactly(false);
         }
     }
 
