@@ -30,30 +30,4 @@ public record NodeStatus(
         long logSyncs,
         Optional<ConsensusError> failure,
         int stalled) {
-
-    /** Creates the status of a node without stalled groups. */
-    public NodeStatus(
-            int groups,
-            int open,
-            int leading,
-            int leaderless,
-            int asleep,
-            int failed,
-            long requestBytes,
-            long logBytes,
-            long logSyncs,
-            Optional<ConsensusError> failure) {
-        this(
-                groups,
-                open,
-                leading,
-                leaderless,
-                asleep,
-                failed,
-                requestBytes,
-                logBytes,
-                logSyncs,
-                failure,
-                0);
-    }
 }

@@ -49,42 +49,6 @@ public record PeerLink(
      */
     public static final String WRONG_MTU = "a wrong MTU is a likely cause";
 
-    /** The status of a link that does not record when its connection was lost. */
-    public PeerLink(
-            NodeId peer,
-            String address,
-            boolean connected,
-            long sent,
-            long sentBytes,
-            long batches,
-            long encodedBytes,
-            long wireBytes,
-            long received,
-            long receivedBytes,
-            long dropped,
-            int queued,
-            long connects,
-            long roundTripNanos,
-            Optional<String> problem) {
-        this(
-                peer,
-                address,
-                connected,
-                sent,
-                sentBytes,
-                batches,
-                encodedBytes,
-                wireBytes,
-                received,
-                receivedBytes,
-                dropped,
-                queued,
-                connects,
-                roundTripNanos,
-                problem,
-                -1);
-    }
-
     /** This status, for a link whose peer is refused for {@code reason}. */
     public PeerLink refused(String reason) {
         return new PeerLink(

@@ -23,7 +23,8 @@ class PeerLinkTest {
                 0,
                 1,
                 0,
-                Optional.empty());
+                Optional.empty(),
+                -1);
     }
 
     @Test

@@ -58,23 +58,21 @@ public interface GroupHost extends EngineHost {
      *
      * @hidden
      */
-    default void onLeading(HostedReplica replica) {}
+    void onLeading(HostedReplica replica);
 
     /**
      * Internal. Says that a replica has stopped leading. That of another generation may still lead.
      *
      * @hidden
      */
-    default void onNotLeading(HostedReplica replica) {}
+    void onNotLeading(HostedReplica replica);
 
     /**
      * Internal. The interval of the heartbeats between the nodes.
      *
      * @hidden
      */
-    default long heartbeatNanos() {
-        return Long.MAX_VALUE;
-    }
+    long heartbeatNanos();
 
     /**
      * Internal. Whether the nodes' heartbeats stand in for the group's messages from a peer. They
@@ -83,14 +81,10 @@ public interface GroupHost extends EngineHost {
      *
      * @hidden
      */
-    default boolean vouchesFor(NodeId peer, long sinceNanos) {
-        return false;
-    }
+    boolean vouchesFor(NodeId peer, long sinceNanos);
 
     /** Whether a peer is up, and has come up or restarted after {@code sinceNanos}. */
-    default boolean isBack(NodeId peer, long sinceNanos) {
-        return false;
-    }
+    boolean isBack(NodeId peer, long sinceNanos);
 
     /**
      * Internal. The present time of a peer's wall clock; empty if the node lacks a recent reading,
@@ -98,18 +92,14 @@ public interface GroupHost extends EngineHost {
      *
      * @hidden
      */
-    default OptionalLong clockOf(NodeId peer, long sinceNanos) {
-        return OptionalLong.empty();
-    }
+    OptionalLong clockOf(NodeId peer, long sinceNanos);
 
     /**
      * Internal. The node's links to all its peers, as they were a heartbeat ago at most.
      *
      * @hidden
      */
-    default List<PeerLink> recentLinks(Transport ofGroup) {
-        return ofGroup.links();
-    }
+    List<PeerLink> recentLinks(Transport ofGroup);
 
     /**
      * The time since the last message from a leader's node; {@link Long#MAX_VALUE} if that node is

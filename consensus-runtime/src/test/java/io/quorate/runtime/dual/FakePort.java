@@ -117,7 +117,8 @@ final class FakePort implements Transport {
                 0,
                 connects.getOrDefault(peer.id(), 0L),
                 roundTripNanos,
-                isUp ? Optional.empty() : Optional.of(peer.address() + " refuses"));
+                isUp ? Optional.empty() : Optional.of(peer.address() + " refuses"),
+                -1);
     }
 
     @Override

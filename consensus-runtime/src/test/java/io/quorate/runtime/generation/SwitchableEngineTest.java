@@ -502,7 +502,7 @@ class SwitchableEngineTest {
         public List<PeerLink> links() {
             return List.of(
                     new PeerLink(
-                            OTHER, "two", true, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, Optional.empty()));
+                            OTHER, "two", true, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, Optional.empty(), -1));
         }
 
         @Override

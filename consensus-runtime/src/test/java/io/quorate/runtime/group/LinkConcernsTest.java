@@ -27,7 +27,8 @@ class LinkConcernsTest {
                 0,
                 0,
                 0,
-                Optional.of(problem));
+                Optional.of(problem),
+                -1);
     }
 
     @Test

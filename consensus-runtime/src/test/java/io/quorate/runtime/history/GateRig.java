@@ -260,7 +260,8 @@ final class GateRig implements AutoCloseable {
                             0,
                             1,
                             0,
-                            Optional.empty());
+                            Optional.empty(),
+                            -1);
             return reach(peer).isPresent() ? up : up.refused("nothing listens");
         }
 

@@ -1,7 +1,10 @@
 package io.quorate.runtime.host;
 
 import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
+import io.quorate.api.Transport;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** A node with many groups that lets none of them sleep. */
 record AwakeHost(NodeBudget budget) implements GroupHost {
@@ -30,6 +33,37 @@ record AwakeHost(NodeBudget budget) implements GroupHost {
 
     @Override
     public void releaseFollowers(List<NodeId> followers) {}
+
+    @Override
+    public void onLeading(HostedReplica replica) {}
+
+    @Override
+    public void onNotLeading(HostedReplica replica) {}
+
+    @Override
+    public long heartbeatNanos() {
+        return Long.MAX_VALUE;
+    }
+
+    @Override
+    public boolean vouchesFor(NodeId peer, long sinceNanos) {
+        return false;
+    }
+
+    @Override
+    public boolean isBack(NodeId peer, long sinceNanos) {
+        return false;
+    }
+
+    @Override
+    public OptionalLong clockOf(NodeId peer, long sinceNanos) {
+        return OptionalLong.empty();
+    }
+
+    @Override
+    public List<PeerLink> recentLinks(Transport ofGroup) {
+        return ofGroup.links();
+    }
 
     @Override
     public long silentNanos(NodeId leader, long sinceNanos) {

@@ -44,7 +44,8 @@ class RoundTripTest {
                                 0,
                                 1,
                                 nanos,
-                                Optional.empty()));
+                                Optional.empty(),
+                                -1));
         for (int i = 0; i < 100 * seconds; i++) {
             rig.lanes.pass(Rig.TICK.toNanos());
         }

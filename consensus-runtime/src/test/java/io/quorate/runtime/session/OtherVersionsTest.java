@@ -96,7 +96,8 @@ class OtherVersionsTest {
                                         0,
                                         0,
                                         0,
-                                        Optional.empty()))
+                                        Optional.empty(),
+                                        -1))
                         .toList();
     }
 

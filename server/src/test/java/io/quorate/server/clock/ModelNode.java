@@ -231,7 +231,8 @@ final class ModelNode implements Scheduler {
                     0,
                     connection,
                     0,
-                    Optional.empty());
+                    Optional.empty(),
+                    -1);
         }
 
         @Override

@@ -163,7 +163,8 @@ insecure = true
                     0,
                     boots.getOrDefault(id, 0),
                     0,
-                    Optional.empty());
+                    Optional.empty(),
+                    -1);
         }
 
         @Override

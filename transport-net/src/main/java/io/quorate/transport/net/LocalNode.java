@@ -19,10 +19,6 @@ public record LocalNode(
         NetSettings settings,
         TransportLimits limits,
         boolean carriesLargePayloads) {
-    /** A node whose network receives payloads only up to its own limit. */
-    public LocalNode(Handshake handshake, NetSettings settings, TransportLimits limits) {
-        this(handshake, settings, limits, false);
-    }
 
     /** The size of the largest payload that this node sends and receives. */
     public int carriedBytesMax() {

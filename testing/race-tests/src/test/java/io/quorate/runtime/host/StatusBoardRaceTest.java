@@ -10,8 +10,10 @@ import io.quorate.api.Echo;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
+import io.quorate.api.PeerLink;
 import io.quorate.api.Replicas;
 import io.quorate.api.Storage;
+import io.quorate.api.Transport;
 import io.quorate.mock.MockEngineProvider;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
@@ -20,6 +22,7 @@ import io.quorate.runtime.storage.Storages;
 import io.quorate.runtime.storage.WalStorage;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /** On a node with many groups, whoever asks for a status or an explanation reads the core. */
@@ -117,6 +120,37 @@ class StatusBoardRaceTest {
 
         @Override
         public void releaseFollowers(List<NodeId> followers) {}
+
+        @Override
+        public void onLeading(HostedReplica replica) {}
+
+        @Override
+        public void onNotLeading(HostedReplica replica) {}
+
+        @Override
+        public long heartbeatNanos() {
+            return Long.MAX_VALUE;
+        }
+
+        @Override
+        public boolean vouchesFor(NodeId peer, long sinceNanos) {
+            return false;
+        }
+
+        @Override
+        public boolean isBack(NodeId peer, long sinceNanos) {
+            return false;
+        }
+
+        @Override
+        public OptionalLong clockOf(NodeId peer, long sinceNanos) {
+            return OptionalLong.empty();
+        }
+
+        @Override
+        public List<PeerLink> recentLinks(Transport ofGroup) {
+            return ofGroup.links();
+        }
 
         @Override
         public long silentNanos(NodeId leader, long sinceNanos) {

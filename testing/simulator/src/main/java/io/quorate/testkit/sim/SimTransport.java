@@ -153,6 +153,7 @@ final class SimTransport implements Transport {
                         ? 0
                         : links.measuredNanos(
                                 process.computer().index(), process.machineOf(peer).index()),
-                process.problemOf(peer));
+                process.problemOf(peer),
+                -1);
     }
 }

@@ -98,7 +98,8 @@ final class CountedNetwork {
                                     0,
                                     1,
                                     0,
-                                    Optional.empty()))
+                                    Optional.empty(),
+                                    -1))
                     .toList();
         }
 
