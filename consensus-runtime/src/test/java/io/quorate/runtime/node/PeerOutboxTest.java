@@ -83,7 +83,7 @@ class PeerOutboxTest {
     }
 
     @Test
-    void anOlderPeerGetsNoBundle() {
+    void messagesThatFitNoBundleTravelAlone() {
         payloadBytesMax = 1;
         addTogether(1, 0, 3);
         assertThat(sent)

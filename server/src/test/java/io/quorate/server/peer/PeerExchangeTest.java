@@ -39,7 +39,7 @@ class PeerExchangeTest {
 
     @Test
     void onlyADescriptionWithoutTheBoundedCallShowsAnOldRelease() {
-        Features of060 = Features.of(Programs.of(List.of()), false);
+        Features of060 = Features.of(Programs.of(), false);
 
         assertThat(PeerExchange.isOfOldRelease(description(of060))).isFalse();
         assertThat(PeerExchange.isOfOldRelease(description(new Features(Map.of(FEATURE, "")))))

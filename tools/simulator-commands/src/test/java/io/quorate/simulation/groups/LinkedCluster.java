@@ -91,6 +91,7 @@ final class LinkedCluster {
     private long engineMessages;
     private long writes;
     private long syncMillis = 1;
+    private NodeTransport.Version version = NodeTransport.Version.CURRENT;
 
     LinkedCluster(Setup setup, long seed) {
         this.setup = setup;
@@ -119,7 +120,15 @@ final class LinkedCluster {
         moveLeadersTo(node(1));
         writeToAll(node(1));
         syncMillis = setup.syncMillis;
+        if (!setup.skipsTicks) {
+            version = NodeTransport.Version.UNKNOWN;
+        }
         return this;
+    }
+
+    /** The nodes' version. They hide it only after the start, since a new group waits for it. */
+    NodeTransport.Version version() {
+        return version;
     }
 
     Setup setup() {

@@ -110,12 +110,7 @@ final class LinkedNode extends Computer {
                             what -> {},
                             fleet::fail);
             NodeTransport transport =
-                    new NodeTransport(
-                            parts,
-                            cluster.setup().skipsTicks()
-                                    ? NodeTransport.Version.CURRENT
-                                    : NodeTransport.Version.UNKNOWN,
-                            peer -> false);
+                    new NodeTransport(parts, cluster::version, peer -> false);
             boot(() -> {
                 transport().start();
                 node =

@@ -48,8 +48,8 @@ final class NodeApplication implements SimServer.Instance {
         this.random = host.random("application");
         this.stored = stored;
         this.process = NodeProcess.of(host, world::count);
-        this.transport =
-                new NodeTransport(process, world.drawVersion(host.id()), peer -> false);
+        NodeTransport.Version version = world.drawVersion(host.id());
+        this.transport = new NodeTransport(process, () -> version, peer -> false);
     }
 
     @Override

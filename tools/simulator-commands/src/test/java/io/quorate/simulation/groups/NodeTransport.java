@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The process's transport, which it may share with the simulation's own engine, with a list of
@@ -45,7 +46,7 @@ final class NodeTransport implements Transport {
 
     private final NodeProcess process;
     private final Transport shared;
-    private final Version version;
+    private final Supplier<Version> version;
     private final Predicate<NodeId> isGone;
     private final Map<Integer, Long> receivedMillis = new HashMap<>();
 
@@ -58,7 +59,7 @@ final class NodeTransport implements Transport {
     /**
      * @param isGone whether a peer's node has ended for good, although its process runs
      */
-    NodeTransport(NodeProcess process, Version version, Predicate<NodeId> isGone) {
+    NodeTransport(NodeProcess process, Supplier<Version> version, Predicate<NodeId> isGone) {
         this.process = process;
         this.shared = process.transport();
         this.version = version;
@@ -75,7 +76,7 @@ final class NodeTransport implements Transport {
         listening.add(number);
         PromptListener observed =
                 (channel, envelope, presented) -> {
-                    if (version == Version.CURRENT || !isRollcall(envelope)) {
+                    if (version.get() == Version.CURRENT || !isRollcall(envelope)) {
                         Envelope read = asOfItsRelease(envelope);
                         receive(read, () -> listener.onEnvelope(channel, read, presented));
                     }
@@ -124,7 +125,7 @@ final class NodeTransport implements Transport {
                 ? new Envelope(
                         envelope.cluster(),
                         envelope.group(),
-                        Math.min(envelope.generation(), version.max),
+                        Math.min(envelope.generation(), version.get().max),
                         envelope.from(),
                         envelope.to(),
                         envelope.kind(),

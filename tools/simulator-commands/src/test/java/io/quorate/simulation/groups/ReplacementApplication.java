@@ -101,7 +101,7 @@ final class ReplacementApplication implements SimServer.Instance {
         NodeTransport transport =
                 new NodeTransport(
                         process,
-                        NodeTransport.Version.CURRENT,
+                        () -> NodeTransport.Version.CURRENT,
                         peer -> world.isLost && peer.equals(world.lost().id()));
         GroupNode started =
                 new NodeBoot(process, listed, transport, Set.of(), NodeBoot.Scale.small(false))

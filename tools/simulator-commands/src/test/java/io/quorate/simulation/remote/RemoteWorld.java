@@ -77,7 +77,7 @@ public final class RemoteWorld implements SimServer {
                         || known.error() instanceof ConsensusError.Overloaded);
     }
 
-    /** The first session of a client needs every member, and one may be down for good. */
+    /** A group's first session may need every member, and one may be down for good. */
     boolean isExcused() {
         return anyHost.isAnyNodeLost() && requests.results() == 0;
     }
