@@ -5,7 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.database.OriginCalls.Answer;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.quorate.runtime.digest;
 
 import io.quorate.api.EngineStatus;
 import io.quorate.api.support.DigestInterval;
-import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.NodeBudget;
+import io.quorate.runtime.platform.Lanes;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;

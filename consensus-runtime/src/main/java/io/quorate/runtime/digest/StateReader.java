@@ -11,7 +11,7 @@ import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.TransactionalStore;
 import io.quorate.api.support.FutureFailure;
 import io.quorate.api.support.SpoolFolder;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Attempt;
 import java.io.IOException;
 import java.util.Optional;

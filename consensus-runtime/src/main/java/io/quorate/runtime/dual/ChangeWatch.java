@@ -9,7 +9,7 @@ import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportChangeStatus;
 import io.quorate.api.support.TypedText;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

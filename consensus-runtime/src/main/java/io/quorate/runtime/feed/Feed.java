@@ -10,7 +10,7 @@ import io.quorate.api.FeedPlace;
 import io.quorate.api.FeedSource;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.position.ReplicaPositions;
 import io.quorate.runtime.support.Attempt;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.QuorumRule;
 import io.quorate.runtime.generation.GenerationMachine.Closing;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

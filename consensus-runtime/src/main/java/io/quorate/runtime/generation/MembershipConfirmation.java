@@ -8,7 +8,7 @@ import io.quorate.api.MembershipChange;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.support.FutureFailure;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.OpenResults;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

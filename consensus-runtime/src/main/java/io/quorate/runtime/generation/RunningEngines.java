@@ -5,7 +5,7 @@ import static io.quorate.runtime.Invariant.check;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.support.OpenParts;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Set;

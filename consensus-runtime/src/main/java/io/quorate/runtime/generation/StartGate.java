@@ -1,6 +1,6 @@
 package io.quorate.runtime.generation;
 
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -7,7 +7,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
 import io.quorate.runtime.generation.GenerationMachine.Closing;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

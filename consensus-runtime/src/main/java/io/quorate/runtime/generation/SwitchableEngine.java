@@ -26,8 +26,9 @@ import io.quorate.runtime.InvariantViolation;
 import io.quorate.runtime.host.ApplyLane;
 import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.host.HostedEngine;
-import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.Listeners;
+import io.quorate.runtime.host.ThreadLanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.IdleStatus;
 import io.quorate.runtime.support.OpenResults;
 import java.util.List;
@@ -124,7 +125,7 @@ public final class SwitchableEngine
                 engines,
                 GroupHost.of(context)
                         .map(GroupHost::blockingLanes)
-                        .orElseGet(() -> Lanes.withThreads(name)));
+                        .orElseGet(() -> new ThreadLanes(name)));
     }
 
     /** Like {@link #create}, but runs on the given lanes, and closes them when it is closed. */

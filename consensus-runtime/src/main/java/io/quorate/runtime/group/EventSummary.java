@@ -2,7 +2,7 @@ package io.quorate.runtime.group;
 
 import io.quorate.api.EngineEvent;
 import io.quorate.api.NodeId;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.Map;

@@ -11,8 +11,9 @@ import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.GroupHost;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.host.thread.CallbackPool;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.position.HistoryNames;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +43,7 @@ public final class GroupBuilder {
     Duration digestInterval = DigestInterval.MIN;
     LongSupplier wallMillis = System::currentTimeMillis;
     Function<String, Optional<String>> addressProblem = address -> Optional.empty();
-    private Function<String, Lanes> lanes = Lanes::withThreads;
+    private Function<String, Lanes> lanes = ThreadLanes::new;
 
     /** See {@link #scheduledBackups}. */
     record Schedule(BackupScheduler scheduler, Supplier<String> storage) {}

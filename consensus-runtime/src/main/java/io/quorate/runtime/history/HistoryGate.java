@@ -24,7 +24,8 @@ import io.quorate.api.support.TransferBudget;
 import io.quorate.runtime.dual.ChangeWatch;
 import io.quorate.runtime.dual.DualTransport;
 import io.quorate.runtime.host.EngineHold;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.ThreadLanes;
+import io.quorate.runtime.platform.Lanes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -179,7 +180,7 @@ public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
                 setup,
                 store,
                 transports.apply(store.boot()),
-                Lanes.withThreads("history-" + store.self().node()));
+                new ThreadLanes("history-" + store.self().node()));
     }
 
     // ---- the history ----

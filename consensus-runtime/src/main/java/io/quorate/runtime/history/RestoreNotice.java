@@ -6,7 +6,8 @@ import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.host.BootTokens;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.ThreadLanes;
+import io.quorate.runtime.platform.Lanes;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +50,7 @@ public final class RestoreNotice implements AutoCloseable {
                         transport.address(),
                         false,
                         new Hello.Fresh(List.of(), LOADING, GroupSettings.NONE, false));
-        repeat(hello, transport, parts.add(Lanes.withThreads("history-" + context.node())));
+        repeat(hello, transport, parts.add(new ThreadLanes("history-" + context.node())));
     }
 
     private void repeat(Hello hello, Transport transport, Lanes lanes) {

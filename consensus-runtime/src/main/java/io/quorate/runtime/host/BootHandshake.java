@@ -18,6 +18,7 @@ import io.quorate.runtime.host.link.PeerGate;
 import io.quorate.runtime.host.loop.Counters;
 import io.quorate.runtime.host.loop.Counters.Count;
 import io.quorate.runtime.host.loop.Supervisor;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Attempt;
 import java.util.HashSet;
 import java.util.List;

@@ -42,6 +42,7 @@ import io.quorate.runtime.host.request.PendingReads;
 import io.quorate.runtime.host.request.ProposalBatch;
 import io.quorate.runtime.host.snapshot.FirstSnapshot;
 import io.quorate.runtime.host.snapshot.Snapshots;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Attempt;
 import java.util.List;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import io.quorate.api.EngineHost;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
+import io.quorate.runtime.platform.Lanes;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -20,6 +20,7 @@ import io.quorate.runtime.host.loop.Sleep;
 import io.quorate.runtime.host.loop.Ticks;
 import io.quorate.runtime.host.request.OpenRequests;
 import io.quorate.runtime.host.snapshot.Snapshots;
+import io.quorate.runtime.platform.Lanes;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import io.quorate.runtime.host.thread.CoarseTimer;
 import io.quorate.runtime.host.thread.PassQueue;
 import io.quorate.runtime.host.thread.SerialLane;
 import io.quorate.runtime.host.thread.WorkerPool;
+import io.quorate.runtime.platform.Lanes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;

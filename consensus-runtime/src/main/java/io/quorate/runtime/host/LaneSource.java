@@ -1,5 +1,7 @@
 package io.quorate.runtime.host;
 
+import io.quorate.runtime.platform.Lanes;
+
 /** Creates the lanes of a node's groups. The simulator's lanes run in virtual time. */
 public interface LaneSource extends AutoCloseable {
 

@@ -5,6 +5,7 @@ import io.quorate.api.OperationProgress;
 import io.quorate.api.Progress;
 import io.quorate.runtime.host.snapshot.Permits;
 import io.quorate.runtime.host.snapshot.SnapshotBudget;
+import io.quorate.runtime.platform.Lanes;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -7,6 +7,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.host.loop.Counters;
 import io.quorate.runtime.host.loop.Supervisor;
+import io.quorate.runtime.platform.Lanes;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;

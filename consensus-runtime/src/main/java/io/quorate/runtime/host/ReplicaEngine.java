@@ -31,6 +31,7 @@ import io.quorate.runtime.host.loop.Counters.Count;
 import io.quorate.runtime.host.request.PendingReads;
 import io.quorate.runtime.host.request.ProposalBatch;
 import io.quorate.runtime.host.request.SingleProposal;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.IdleStatus;
 import io.quorate.runtime.support.PromptListener;
 import java.util.List;

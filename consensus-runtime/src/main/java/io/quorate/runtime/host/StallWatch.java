@@ -9,6 +9,7 @@ import io.quorate.runtime.host.loop.EffectBatch;
 import io.quorate.runtime.host.loop.Loop;
 import io.quorate.runtime.host.loop.Sleep;
 import io.quorate.runtime.host.snapshot.Snapshots;
+import io.quorate.runtime.platform.Lanes;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

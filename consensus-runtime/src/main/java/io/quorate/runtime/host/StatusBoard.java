@@ -11,6 +11,7 @@ import io.quorate.runtime.host.apply.ApplyPipeline;
 import io.quorate.runtime.host.link.LivenessProbes;
 import io.quorate.runtime.host.loop.EffectBatch;
 import io.quorate.runtime.host.snapshot.Snapshots;
+import io.quorate.runtime.platform.Lanes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.quorate.runtime.host;
 
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Attempt;
 import io.quorate.runtime.support.DaemonThreads;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The production {@link Lanes}, with one thread for each lane. */
+/** The production {@link Lanes}, with one thread for each lane, which starts with its first task. */
 public final class ThreadLanes implements Lanes {
 
     private static final Logger LOG = LoggerFactory.getLogger(ThreadLanes.class);

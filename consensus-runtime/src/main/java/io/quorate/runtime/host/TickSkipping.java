@@ -8,6 +8,7 @@ import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.ProtocolCore;
 import io.quorate.runtime.host.loop.EffectBatch;
+import io.quorate.runtime.platform.Lanes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -25,4 +25,5 @@
 @NullMarked
 package io.quorate.runtime.host;
 
+import io.quorate.runtime.platform.Lanes;
 import org.jspecify.annotations.NullMarked;

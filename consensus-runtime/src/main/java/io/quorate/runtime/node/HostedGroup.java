@@ -22,7 +22,7 @@ import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.group.RemovalWatch;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.host.HostedReplica;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.session.ReplicaSessions;
 import java.util.List;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.api.support.FutureFailure;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Fields;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -40,9 +40,6 @@ public interface Disk {
     /** Syncs the directory, which makes all creations, renames and removals durable. */
     void sync() throws IOException;
 
-    /** The exception for a write that must not take the space that is left. */
-    DiskFullException full(String message);
-
     /** The directory's name for use in messages. */
     String description();
 

@@ -5,7 +5,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.NodeId;
 import io.quorate.api.OperationProgress;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;

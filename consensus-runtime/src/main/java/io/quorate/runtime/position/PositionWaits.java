@@ -4,7 +4,7 @@ import io.quorate.api.Burst;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Position;
 import io.quorate.api.ReadResult;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -8,7 +8,7 @@ import io.quorate.api.ReadResult;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
 import io.quorate.runtime.host.HostedEngine;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

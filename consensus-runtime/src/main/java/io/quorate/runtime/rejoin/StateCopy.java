@@ -13,8 +13,9 @@ import io.quorate.api.SnapshotStore;
 import io.quorate.api.Transport;
 import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.host.BootTokens;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.rejoin.RejoinMessages.Standing;
 import io.quorate.runtime.rejoin.RejoinMessages.State;
 import java.io.IOException;
@@ -77,7 +78,7 @@ public final class StateCopy implements AutoCloseable {
         this.self = self;
         this.wish = wish;
         this.transport = transports.apply(boot);
-        this.lanes = Lanes.withThreads("rejoin-" + self);
+        this.lanes = new ThreadLanes("rejoin-" + self);
         this.calls =
                 new PeerCalls(
                         new PeerCalls.Route(cluster, self, transport, ReservedGroups.REJOIN),

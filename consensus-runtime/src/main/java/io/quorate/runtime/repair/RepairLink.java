@@ -9,7 +9,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.api.support.TransferBudget;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -18,7 +18,7 @@ import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.storage.DamagedStorage;
 import io.quorate.runtime.storage.RepairableStorage;
 import io.quorate.runtime.storage.WalStorageProvider;
@@ -146,7 +146,7 @@ public final class RepairableGroup {
                 context.cluster(),
                 context.node(),
                 transport,
-                Lanes.withThreads("repair-" + context.node()));
+                new ThreadLanes("repair-" + context.node()));
     }
 
     /**

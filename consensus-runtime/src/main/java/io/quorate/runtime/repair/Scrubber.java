@@ -8,7 +8,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.runtime.InvariantViolation;
-import io.quorate.runtime.storage.DiskFullException;
+import io.quorate.runtime.platform.DiskFullException;
 import io.quorate.runtime.storage.Holdings;
 import io.quorate.runtime.storage.RepairableStorage;
 import java.io.IOException;

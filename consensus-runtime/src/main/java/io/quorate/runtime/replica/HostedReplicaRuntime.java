@@ -17,7 +17,7 @@ import io.quorate.runtime.dual.DualTransportProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
 import io.quorate.runtime.group.Group;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.node.NodeStart;
 import io.quorate.runtime.repair.RepairableGroup;
 import io.quorate.runtime.session.ReplicaSessions;
@@ -48,7 +48,7 @@ public final class HostedReplicaRuntime implements ReplicaRuntime {
         return new ReplicaSessions(
                 context,
                 limits,
-                Lanes.withThreads("submit-" + context.self()),
+                new ThreadLanes("submit-" + context.self()),
                 System::currentTimeMillis);
     }
 

@@ -7,7 +7,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.session.CallerFailure;
 import io.quorate.runtime.forward.Run;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.OrderedTasks;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.poll.Polls;
 import java.util.Collections;
 import java.util.LinkedHashMap;

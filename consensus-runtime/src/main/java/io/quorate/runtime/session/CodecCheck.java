@@ -9,7 +9,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.poll.Alarm;
 import io.quorate.runtime.support.OpenResults;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.quorate.runtime.session;
 import io.quorate.api.Bytes;
 import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.runtime.forward.Run;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.position.ReplicaPositions;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.runtime.host.HostedEngine;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

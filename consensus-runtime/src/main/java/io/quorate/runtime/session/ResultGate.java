@@ -1,7 +1,7 @@
 package io.quorate.runtime.session;
 
 import io.quorate.runtime.admission.AdmissionQueue;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;

@@ -7,7 +7,7 @@ import io.quorate.api.support.OverloadDetector;
 import io.quorate.runtime.admission.PendingLimit;
 import io.quorate.runtime.admission.SendWindow;
 import io.quorate.runtime.forward.Run;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.OrderedTasks;
 import java.time.Duration;
 import java.util.ArrayDeque;

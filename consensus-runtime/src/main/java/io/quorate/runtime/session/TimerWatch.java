@@ -3,7 +3,7 @@ package io.quorate.runtime.session;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.ProposalResult;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.poll.Alarm;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

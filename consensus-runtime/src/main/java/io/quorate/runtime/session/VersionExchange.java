@@ -6,7 +6,7 @@ import io.quorate.api.Member;
 import io.quorate.api.MemberVersions;
 import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.poll.Alarm;
 import java.util.OptionalInt;
 import java.util.OptionalLong;

@@ -12,7 +12,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.MemberVersions;
 import io.quorate.api.ProposalResult;
 import io.quorate.runtime.admission.AdmissionQueue;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.poll.Polls;
 import java.time.Duration;
 import java.util.List;

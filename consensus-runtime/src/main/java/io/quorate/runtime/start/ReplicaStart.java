@@ -3,7 +3,8 @@ package io.quorate.runtime.start;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.support.OpenParts;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.ThreadLanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.rejoin.Rejoin;
 import io.quorate.runtime.rejoin.RejoinHost;
 import java.time.Duration;
@@ -112,7 +113,7 @@ public final class ReplicaStart<T> {
                 new ReplicaStart<>(
                         host,
                         new Environment(
-                                steps::add, () -> Lanes.withThreads(threadName), UUID::randomUUID));
+                                steps::add, () -> new ThreadLanes(threadName), UUID::randomUUID));
         start.step(start::open);
         try {
             while (!start.started.isDone()) {

@@ -3,6 +3,7 @@ package io.quorate.runtime.storage;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.SnapshotStore;
+import io.quorate.runtime.platform.DiskFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

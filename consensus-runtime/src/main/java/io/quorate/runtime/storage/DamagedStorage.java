@@ -7,6 +7,8 @@ import io.quorate.api.LogFormat;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.StorageContext;
 import io.quorate.api.support.DirectoryLock;
+import io.quorate.runtime.platform.Disk;
+import io.quorate.runtime.platform.DiskFile;
 import io.quorate.runtime.storage.damage.LogRewrite;
 import io.quorate.runtime.storage.damage.LogSurvey;
 import io.quorate.runtime.storage.damage.RedundantFiles;

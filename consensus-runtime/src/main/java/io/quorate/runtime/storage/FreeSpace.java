@@ -1,6 +1,7 @@
 package io.quorate.runtime.storage;
 
 import io.quorate.api.support.Shortage;
+import io.quorate.runtime.platform.DiskFullException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

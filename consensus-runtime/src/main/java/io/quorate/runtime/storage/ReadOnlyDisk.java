@@ -1,5 +1,7 @@
 package io.quorate.runtime.storage;
 
+import io.quorate.runtime.platform.Disk;
+import io.quorate.runtime.platform.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -6,6 +6,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.LogFormat;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.Storage;
+import io.quorate.runtime.platform.DiskFile;
 import io.quorate.runtime.storage.file.AtomicFile;
 import io.quorate.runtime.storage.snapshot.SnapshotFormat;
 import io.quorate.runtime.storage.wal.GroupLog;

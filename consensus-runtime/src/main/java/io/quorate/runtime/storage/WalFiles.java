@@ -2,6 +2,7 @@ package io.quorate.runtime.storage;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.StorageContext;
+import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.storage.damage.OutlineFiles;
 import io.quorate.runtime.storage.damage.RedundantFiles;
 import io.quorate.runtime.storage.file.AtomicFile;

@@ -10,6 +10,8 @@ import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.platform.Disk;
+import io.quorate.runtime.platform.DiskFullException;
 import io.quorate.runtime.storage.file.Ballast;
 import io.quorate.runtime.storage.snapshot.FileSnapshotStore;
 import io.quorate.runtime.storage.snapshot.SnapshotStores;

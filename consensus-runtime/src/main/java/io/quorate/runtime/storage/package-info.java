@@ -20,4 +20,5 @@
 @NullMarked
 package io.quorate.runtime.storage;
 
+import io.quorate.runtime.platform.Disk;
 import org.jspecify.annotations.NullMarked;

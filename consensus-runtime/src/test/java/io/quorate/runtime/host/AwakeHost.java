@@ -3,6 +3,7 @@ package io.quorate.runtime.host;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
+import io.quorate.runtime.platform.Lanes;
 import java.util.List;
 import java.util.OptionalLong;
 

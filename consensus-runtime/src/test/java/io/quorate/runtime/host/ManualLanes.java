@@ -1,5 +1,6 @@
 package io.quorate.runtime.host;
 
+import io.quorate.runtime.platform.Lanes;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.PriorityQueue;

@@ -3,6 +3,8 @@ package io.quorate.runtime.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.runtime.platform.Disk;
+import io.quorate.runtime.platform.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

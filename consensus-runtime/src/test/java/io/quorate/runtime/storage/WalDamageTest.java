@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.fail;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
+import io.quorate.runtime.platform.DiskFile;
 import io.quorate.runtime.storage.wal.Manifest;
 import io.quorate.runtime.storage.wal.Segment;
 import io.quorate.runtime.storage.wal.SyncedMark;

@@ -7,6 +7,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.SnapshotStore;
+import io.quorate.runtime.platform.DiskFullException;
 import io.quorate.runtime.storage.wal.WalFormat;
 import java.io.IOException;
 import java.util.Random;

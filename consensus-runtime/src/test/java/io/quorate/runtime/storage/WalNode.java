@@ -8,6 +8,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaLog;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
+import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.storage.wal.Redundancy;
 import io.quorate.runtime.storage.wal.WalLanes;
 import java.nio.file.Path;

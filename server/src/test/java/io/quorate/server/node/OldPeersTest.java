@@ -12,7 +12,7 @@ import io.quorate.api.Transport;
 import io.quorate.kv.client.KvAdmin;
 import io.quorate.kv.client.KvClient;
 import io.quorate.runtime.host.BootTokens;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.rejoin.Loss;
 import io.quorate.runtime.rejoin.Rejoin;
 import io.quorate.runtime.rejoin.RejoinHost;
@@ -129,7 +129,7 @@ class OldPeersTest {
                             watched,
                             loss,
                             UUID.randomUUID(),
-                            Lanes.withThreads("rejoin-3"),
+                            new ThreadLanes("rejoin-3"),
                             Runnable::run)) {
                 CompletionStage<Boolean> hasJoined;
                 try (Transport silent =

@@ -40,7 +40,7 @@ final class SnapshotRoom {
         long spare = bytes();
         if (moreBytes > spare) {
             // These words make it a Shortage, for which a start waits.
-            throw disk.full(
+            throw new DiskFullException(
                     "no space left in %s: it has space for %d bytes of snapshots, and %d are to come"
                             .formatted(disk.description(), spare, moreBytes));
         }

@@ -3,8 +3,8 @@ package io.quorate.runtime.host.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Burst;
-import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.ThreadLanes;
+import io.quorate.runtime.platform.Lanes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

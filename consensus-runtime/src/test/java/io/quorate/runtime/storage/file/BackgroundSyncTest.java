@@ -3,7 +3,7 @@ package io.quorate.runtime.storage.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.quorate.runtime.storage.DiskFile;
+import io.quorate.runtime.platform.DiskFile;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;

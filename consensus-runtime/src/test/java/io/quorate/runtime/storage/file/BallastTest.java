@@ -3,7 +3,7 @@ package io.quorate.runtime.storage.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.runtime.storage.DiskFullException;
+import io.quorate.runtime.platform.DiskFullException;
 import io.quorate.runtime.storage.TestDisk;
 import java.util.Iterator;
 import java.util.List;

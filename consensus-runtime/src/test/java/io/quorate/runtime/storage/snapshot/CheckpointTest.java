@@ -9,7 +9,7 @@ import io.quorate.api.Checkpoint;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.StateSnapshot;
-import io.quorate.runtime.storage.Disk;
+import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.storage.FileDisk;
 import io.quorate.runtime.storage.TestDisk;
 import io.quorate.runtime.storage.TextCheckpoints;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
-import io.quorate.runtime.storage.Disk;
+import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.storage.FileDisk;
 import io.quorate.runtime.storage.wal.Redundancy;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.runtime.storage.Disk;
+import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.storage.TestDisk;
 import java.io.IOException;
 import java.util.UUID;

@@ -16,7 +16,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.Damage;
-import io.quorate.runtime.storage.DiskFile;
+import io.quorate.runtime.platform.DiskFile;
 import io.quorate.runtime.storage.TestDisk;
 import io.quorate.runtime.storage.damage.OutlineFormat;
 import io.quorate.runtime.storage.snapshot.CheckpointIndex;

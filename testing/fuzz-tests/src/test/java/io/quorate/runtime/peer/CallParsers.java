@@ -15,7 +15,7 @@ import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
 import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.runtime.forward.Run;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Fields;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -15,6 +15,7 @@ import io.quorate.api.StorageContext;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
 import io.quorate.fuzz.Samples;
+import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.storage.wal.Identity;
 import io.quorate.runtime.storage.wal.LogImage;
 import io.quorate.runtime.storage.wal.Manifest;

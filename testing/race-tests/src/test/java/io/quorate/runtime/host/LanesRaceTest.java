@@ -6,6 +6,7 @@ import static io.quorate.races.Schedules.explore;
 
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
+import io.quorate.runtime.platform.Lanes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -17,7 +18,7 @@ class LanesRaceTest {
                     right = "threads.forEach(thread -> await(thread, deadline));",
                     wrong = ""))
     void noTaskRunsOnOwnThreadsAfterClose() {
-        explore(30, () -> closeWhileTasksArrive(Lanes.withThreads("races")));
+        explore(30, () -> closeWhileTasksArrive(new ThreadLanes("races")));
     }
 
     @RaceTest(

@@ -1,6 +1,7 @@
 package io.quorate.runtime.host;
 
 import io.quorate.races.TaskQueue;
+import io.quorate.runtime.platform.Lanes;
 
 /**
  * Lanes whose tasks the threads of a scenario run. Time passes when a timer fires, or by {@link

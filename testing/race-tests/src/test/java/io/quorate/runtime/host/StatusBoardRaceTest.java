@@ -17,6 +17,7 @@ import io.quorate.api.Transport;
 import io.quorate.mock.MockEngineProvider;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.storage.MemoryDisk;
 import io.quorate.runtime.storage.Storages;
 import io.quorate.runtime.storage.WalStorage;

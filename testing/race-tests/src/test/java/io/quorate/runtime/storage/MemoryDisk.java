@@ -2,6 +2,9 @@ package io.quorate.runtime.storage;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.quorate.runtime.platform.Disk;
+import io.quorate.runtime.platform.DiskFile;
+import io.quorate.runtime.platform.DiskFullException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

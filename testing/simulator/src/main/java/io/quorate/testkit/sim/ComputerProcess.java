@@ -5,7 +5,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Transport;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.testkit.sim.Trace.What;
 import java.io.IOException;
 import java.util.List;

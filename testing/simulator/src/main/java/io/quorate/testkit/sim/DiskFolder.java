@@ -1,7 +1,7 @@
 package io.quorate.testkit.sim;
 
-import io.quorate.runtime.storage.Disk;
-import io.quorate.runtime.storage.DiskFile;
+import io.quorate.runtime.platform.Disk;
+import io.quorate.runtime.platform.DiskFile;
 import java.io.IOException;
 import java.util.List;
 

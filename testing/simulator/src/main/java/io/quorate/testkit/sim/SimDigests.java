@@ -7,8 +7,8 @@ import io.quorate.api.StateComparison;
 import io.quorate.api.support.SpoolFolder;
 import io.quorate.runtime.digest.Digests;
 import io.quorate.runtime.generation.ServingLane;
-import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.platform.Lanes;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 

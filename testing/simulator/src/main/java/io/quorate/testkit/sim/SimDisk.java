@@ -1,8 +1,8 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.Bytes;
-import io.quorate.runtime.storage.Disk;
-import io.quorate.runtime.storage.DiskFile;
+import io.quorate.runtime.platform.Disk;
+import io.quorate.runtime.platform.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

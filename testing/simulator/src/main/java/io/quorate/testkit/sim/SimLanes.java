@@ -1,6 +1,6 @@
 package io.quorate.testkit.sim;
 
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.LongConsumer;

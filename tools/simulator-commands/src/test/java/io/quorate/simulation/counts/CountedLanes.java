@@ -1,9 +1,9 @@
 package io.quorate.simulation.counts;
 
 import io.quorate.runtime.host.LaneSource;
-import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.thread.PassQueue;
 import io.quorate.runtime.host.thread.SerialLane;
+import io.quorate.runtime.platform.Lanes;
 import java.util.List;
 import java.util.concurrent.Executor;
 

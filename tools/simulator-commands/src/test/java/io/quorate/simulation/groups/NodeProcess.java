@@ -2,7 +2,7 @@ package io.quorate.simulation.groups;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.Transport;
-import io.quorate.runtime.storage.Disk;
+import io.quorate.runtime.platform.Disk;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import java.util.UUID;

@@ -2,7 +2,7 @@ package io.quorate.simulation.groups;
 
 import io.quorate.api.Burst;
 import io.quorate.runtime.host.LaneSource;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.testkit.sim.SimRandom;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -13,8 +13,8 @@ import io.quorate.api.Replicas;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
-import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.host.QueuedLanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.storage.Storages;
 import java.util.concurrent.CompletableFuture;
 
