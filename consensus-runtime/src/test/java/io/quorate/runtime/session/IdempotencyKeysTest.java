@@ -112,7 +112,7 @@ class IdempotencyKeysTest {
 
         heard.expect(Membership.initial(List.of(self, Member.voter(NodeId.of(2), "n2"))));
         assertThat(heard.hasHeardAll()).isFalse();
-        heard.read(NodeId.of(2), ByteBuffer.allocate(0));
+        heard.read(NodeId.of(2), ByteBuffer.allocate(Announcements.BYTES_MIN));
         assertThat(heard.hasHeardAll()).isTrue();
     }
 

@@ -171,6 +171,7 @@ final class LeaderRig {
                 Fields.write(out -> {
                     out.writeLong(NOW_MILLIS);
                     out.writeShort(0);
+                    new Announcements(PEER, 0, () -> Long.MAX_VALUE, () -> 0).writeOwn(out);
                 });
         new ForwardLink(
                         new PeerCalls.Route(

@@ -86,6 +86,7 @@ class PeerClocksTest {
                     Fields.write(out -> {
                         out.writeLong(peer.wallMillis());
                         out.writeShort(0);
+                        new Announcements(peer.id, 0, () -> Long.MAX_VALUE, () -> 0).writeOwn(out);
                     });
             clocks.onReading(peer.id, reading, false);
         }

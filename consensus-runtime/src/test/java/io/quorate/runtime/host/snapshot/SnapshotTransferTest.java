@@ -432,32 +432,27 @@ class SnapshotTransferTest {
         }
     }
 
-    /** To such a sender, a sized range lies beyond the end of the snapshot. */
+    /** A receiver of 0.6.0 falls back to those when its first requests are lost. */
     @Test
-    void aSnapshotArrivesOnceFromASenderThatIgnoresSizedRanges() {
-        try (Rig sender = withSnapshot();
-                Rig receiver = Rig.started(Rig.TWO)) {
-            acceptOffers(receiver);
+    void aPlainRangeIsServed() {
+        try (Rig sender = withSnapshot()) {
             offer(sender);
-            long[] bytes = {0};
-            Predicate<Envelope> isUnderstood =
-                    envelope -> {
-                        if (envelope.kind() == HostMessages.CHUNK) {
-                            bytes[0] += HostMessages.readChunk(envelope.payload()).bytes().size();
-                        }
-                        return envelope.kind() != HostMessages.FETCH
-                                || !ChunkRange.decode(
-                                                HostMessages.readFetch(envelope.payload()).offset())
-                                        .isSized();
-                    };
-            for (int i = 0; i < 20; i++) {
-                exchange(sender, receiver, isUnderstood);
-                sender.lanes.pass(SECOND / 10);
-                receiver.lanes.pass(SECOND / 10);
-            }
+            take(sender);
+            SnapshotInfo snapshot = sender.snapshots.current().orElseThrow();
 
-            assertInstalled(sender, receiver);
-            assertThat(bytes[0]).isEqualTo(sender.snapshots.current().orElseThrow().size());
+            sender.arrives(
+                    Rig.TWO,
+                    HostMessages.FETCH,
+                    HostMessages.fetch(new HostMessages.Fetch(snapshot.position(), 0)));
+            sender.lanes.runAll();
+
+            assertThat(
+                            take(sender).stream()
+                                    .filter(envelope -> envelope.kind() == HostMessages.CHUNK)
+                                    .map(envelope -> HostMessages.readChunk(envelope.payload()))
+                                    .mapToLong(chunk -> chunk.bytes().size())
+                                    .sum())
+                    .isEqualTo(snapshot.size());
         }
     }
 

@@ -63,7 +63,7 @@ public final class SessionParsers {
         return command.slice(SessionCommand.MARK.size(), command.size());
     }
 
-    /** What follows a peer's clock. Older builds send less, so nothing is refused. */
+    /** What follows a peer's clock. One that is too short is dropped with the reading. */
     public static Parser announcements() {
         Announcements own = new Announcements(Samples.SELF, 2, () -> 3, () -> 0);
         own.setClientAddress(() -> "host1:7300");
@@ -71,7 +71,9 @@ public final class SessionParsers {
                 () -> List.of(Fields.write(own::writeOwn)),
                 input -> {
                     Announcements heard = new Announcements(NodeId.of(9), 0, () -> 0, () -> 0);
-                    heard.read(Samples.SELF, input.asByteBuffer());
+                    if (input.size() >= Announcements.BYTES_MIN) {
+                        heard.read(Samples.SELF, input.asByteBuffer());
+                    }
                     return heard.clientAddressOf(Samples.SELF);
                 });
     }
