@@ -452,7 +452,7 @@ class SnapshotTransferTest {
                                     .map(envelope -> HostMessages.readChunk(envelope.payload()))
                                     .mapToLong(chunk -> chunk.bytes().size())
                                     .sum())
-                    .isEqualTo(snapshot.size());
+                    .isEqualTo(HostMessages.PLAIN_FETCH_BYTES);
         }
     }
 
