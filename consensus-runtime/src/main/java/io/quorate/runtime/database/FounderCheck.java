@@ -5,7 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.database.OriginCalls.Answer;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +130,7 @@ final class FounderCheck {
                         .toList();
         long unknowing =
                 answers.values().stream()
-                        .filter(each -> each.origin().isEmpty() && !each.isOldRelease())
+                        .filter(each -> each.origin().isEmpty() && !each.isInMemory())
                         .count();
         boolean isMajority = silent.isEmpty() || 2 * (silent.size() + unknowing) < voters.size();
         if (!founder.isAtStart.getAsBoolean()) {

@@ -32,7 +32,7 @@ import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.history.RestoredFrom;
 import io.quorate.runtime.host.AnswerRoom;
 import io.quorate.runtime.host.CallbackThreads;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.host.MemoryBudget;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.host.thread.CallbackPool;
@@ -339,7 +339,7 @@ public final class ApplicationGroup implements AutoCloseable {
         public CompletionStage<JoinPoint> joinPoint(
                 SwitchableEngine engine, Engines engines, NodeId learner) {
             return JoinPoint.take(
-                    engine, engines, learner, () -> sessions.proposeBlankFor(learner));
+                    engine, engines, learner, sessions::proposeBlank);
         }
 
         @Override

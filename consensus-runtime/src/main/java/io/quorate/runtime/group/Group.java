@@ -18,7 +18,7 @@ import io.quorate.runtime.generation.Generations;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.generation.SwitchableEngine;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.poll.Polls;
 import io.quorate.runtime.rejoin.JoinPointSource;

@@ -1,5 +1,6 @@
 package io.quorate.runtime.group;
 
+import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
 import io.quorate.api.ReservedGroups;
@@ -9,7 +10,7 @@ import io.quorate.api.support.OpenParts;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.GroupHost;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.housekeeping.Housekeeping;
 import io.quorate.runtime.peer.PeerCalls;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public final class GroupBuilder {
 
     Optional<Predicate<String>> isOwnHistory = Optional.empty();
     Function<String, Optional<String>> addressProblem = address -> Optional.empty();
-    private Function<String, Lanes> commandLanes = Lanes::withThreads;
+    private Function<String, Lanes> commandLanes = ThreadLanes::new;
     private Function<String, Lanes> otherLanes;
 
     private GroupBuilder(

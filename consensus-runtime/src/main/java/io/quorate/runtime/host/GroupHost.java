@@ -5,6 +5,7 @@ import io.quorate.api.EngineHost;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
+import io.quorate.runtime.platform.Lanes;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -58,39 +59,33 @@ public interface GroupHost extends EngineHost {
      *
      * @hidden
      */
-    default void onLeading(HostedReplica replica) {}
+    void onLeading(HostedReplica replica);
 
     /**
      * Internal. Says that a replica has stopped leading. That of another generation may still lead.
      *
      * @hidden
      */
-    default void onNotLeading(HostedReplica replica) {}
+    void onNotLeading(HostedReplica replica);
 
     /**
      * Internal. The interval of the heartbeats between the nodes.
      *
      * @hidden
      */
-    default long heartbeatNanos() {
-        return Long.MAX_VALUE;
-    }
+    long heartbeatNanos();
 
     /**
      * Internal. Whether the nodes' heartbeats stand in for the group's messages from a peer. They
-     * do while they arrive steadily, unless the peer is of a release that does not take part in
-     * that, or after {@code sinceNanos} has restarted or announced that it has stopped leading.
+     * do while they arrive steadily, unless the peer, after {@code sinceNanos}, has restarted or
+     * announced that it has stopped leading.
      *
      * @hidden
      */
-    default boolean vouchesFor(NodeId peer, long sinceNanos) {
-        return false;
-    }
+    boolean vouchesFor(NodeId peer, long sinceNanos);
 
     /** Whether a peer is up, and has come up or restarted after {@code sinceNanos}. */
-    default boolean isBack(NodeId peer, long sinceNanos) {
-        return false;
-    }
+    boolean isBack(NodeId peer, long sinceNanos);
 
     /**
      * Internal. The present time of a peer's wall clock; empty if the node lacks a recent reading,
@@ -98,18 +93,14 @@ public interface GroupHost extends EngineHost {
      *
      * @hidden
      */
-    default OptionalLong clockOf(NodeId peer, long sinceNanos) {
-        return OptionalLong.empty();
-    }
+    OptionalLong clockOf(NodeId peer, long sinceNanos);
 
     /**
      * Internal. The node's links to all its peers, as they were a heartbeat ago at most.
      *
      * @hidden
      */
-    default List<PeerLink> recentLinks(Transport ofGroup) {
-        return ofGroup.links();
-    }
+    List<PeerLink> recentLinks(Transport ofGroup);
 
     /**
      * The time since the last message from a leader's node; {@link Long#MAX_VALUE} if that node is

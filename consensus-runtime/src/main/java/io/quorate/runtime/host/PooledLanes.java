@@ -1,5 +1,6 @@
 package io.quorate.runtime.host;
 
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.host.thread.SerialLane;
 import java.util.List;
 import java.util.concurrent.Executor;

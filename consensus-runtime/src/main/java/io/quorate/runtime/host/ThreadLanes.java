@@ -1,5 +1,6 @@
 package io.quorate.runtime.host;
 
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Attempt;
 import io.quorate.runtime.support.DaemonThreads;
 import java.util.List;

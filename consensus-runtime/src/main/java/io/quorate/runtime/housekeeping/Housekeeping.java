@@ -2,7 +2,7 @@ package io.quorate.runtime.housekeeping;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.support.ThreadSet;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.host.PooledLanes;
 import io.quorate.runtime.host.thread.SerialLane;
 import io.quorate.runtime.host.thread.WorkerPool;

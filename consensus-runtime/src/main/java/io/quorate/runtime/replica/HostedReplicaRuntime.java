@@ -17,8 +17,8 @@ import io.quorate.runtime.dual.DualTransportProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
 import io.quorate.runtime.group.Group;
-import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.housekeeping.Housekeeping;
+import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.node.NodeStart;
 import io.quorate.runtime.repair.RepairableGroup;
 import io.quorate.runtime.session.ReplicaSessions;
@@ -52,7 +52,7 @@ public final class HostedReplicaRuntime implements ReplicaRuntime {
         return new ReplicaSessions(
                 context,
                 limits,
-                Lanes.withThreads("submit-" + context.self()),
+                new ThreadLanes("submit-" + context.self()),
                 System::currentTimeMillis);
     }
 

@@ -4,7 +4,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.runtime.host.Lanes;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.poll.Polls;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -81,6 +81,6 @@ public final class ClientAddresses {
     }
 
     private boolean isFresh(NodeId peer) {
-        return clocks.announcements().knowsCallers(peer, FRESH_NANOS).isPresent();
+        return clocks.announcements().wasHeard(peer, FRESH_NANOS);
     }
 }

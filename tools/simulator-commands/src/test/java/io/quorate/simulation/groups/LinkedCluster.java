@@ -39,29 +39,26 @@ final class LinkedCluster {
     private static final long TASK_NANOS = 20_000;
     private static final long PATIENCE_MILLIS = 20_000;
 
-    /**
-     * @param oldNodes the nodes that behave like those of 0.5.0, and so skip no ticks
-     */
     record Setup(
             String engine,
             Map<String, String> settings,
             int groups,
             long roundTripMillis,
             long syncMillis,
-            List<Integer> oldNodes) {
+            boolean skipsTicks) {
 
         static Setup of(String engine, int groups) {
-            return new Setup(engine, Map.of(), groups, 2, 1, List.of());
+            return new Setup(engine, Map.of(), groups, 2, 1, true);
         }
 
         Setup withDelays(long roundTrip, long sync) {
-            return new Setup(engine, settings, groups, roundTrip, sync, oldNodes);
+            return new Setup(engine, settings, groups, roundTrip, sync, skipsTicks);
         }
 
         Setup with(String setting, String value) {
             Map<String, String> all = new TreeMap<>(settings);
             all.put(setting, value);
-            return new Setup(engine, all, groups, roundTripMillis, syncMillis, oldNodes);
+            return new Setup(engine, all, groups, roundTripMillis, syncMillis, skipsTicks);
         }
 
         /** Elections are due after two to four seconds. */
@@ -71,8 +68,8 @@ final class LinkedCluster {
                     : with("election_timeout", "2s");
         }
 
-        Setup withOldNodes(Integer... ids) {
-            return new Setup(engine, settings, groups, roundTripMillis, syncMillis, List.of(ids));
+        Setup withoutSkipping() {
+            return new Setup(engine, settings, groups, roundTripMillis, syncMillis, false);
         }
     }
 
@@ -94,6 +91,7 @@ final class LinkedCluster {
     private long engineMessages;
     private long writes;
     private long syncMillis = 1;
+    private NodeTransport.Version version = NodeTransport.Version.CURRENT;
 
     LinkedCluster(Setup setup, long seed) {
         this.setup = setup;
@@ -122,7 +120,15 @@ final class LinkedCluster {
         moveLeadersTo(node(1));
         writeToAll(node(1));
         syncMillis = setup.syncMillis;
+        if (!setup.skipsTicks) {
+            version = NodeTransport.Version.UNKNOWN;
+        }
         return this;
+    }
+
+    /** The nodes' version. They hide it only after the start, since a new group waits for it. */
+    NodeTransport.Version version() {
+        return version;
     }
 
     Setup setup() {

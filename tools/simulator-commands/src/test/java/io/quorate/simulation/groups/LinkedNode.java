@@ -9,8 +9,8 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.runtime.host.BootTokens;
-import io.quorate.runtime.host.Lanes;
 import io.quorate.runtime.node.GroupNode;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.testkit.sim.Computer;
 import io.quorate.testkit.sim.ComputerProcess;
 import io.quorate.testkit.sim.CrashMode;
@@ -110,10 +110,7 @@ final class LinkedNode extends Computer {
                             what -> {},
                             fleet::fail);
             NodeTransport transport =
-                    new NodeTransport(
-                            parts,
-                            cluster.setup().oldNodes().contains(id().value()),
-                            peer -> false);
+                    new NodeTransport(parts, cluster::version, peer -> false);
             boot(() -> {
                 transport().start();
                 node =
