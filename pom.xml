@@ -40,39 +40,39 @@
     <module>packaging/bom</module>
     <module>testing/test-support</module>
     <module>consensus-api</module>
-    <module>consensus-runtime</module>
+    <module>runtime/consensus-runtime</module>
     <module>kv-storage-api</module>
     <module>transport-inmemory</module>
     <module>consensus-mock</module>
     <module>consensus-raft</module>
     <module>consensus-paxos</module>
-    <module>admin-protocol</module>
-    <module>client-calls</module>
-    <module>consensus-client</module>
-    <module>kv-protocol</module>
-    <module>kv-client</module>
+    <module>runtime/admin-protocol</module>
+    <module>runtime/client-calls</module>
+    <module>addons/consensus-client</module>
+    <module>kv-protocols/kv-protocol</module>
+    <module>kv-protocols/kv-client</module>
     <module>testing/simulator</module>
     <module>testing/testkit</module>
     <module>testing/simulator-raft</module>
     <module>testing/simulator-paxos</module>
-    <module>kv-grpc</module>
-    <module>kv-thrift</module>
-    <module>kv-lua</module>
-    <module>kv-resp</module>
-    <module>kv-etcd</module>
-    <module>transport-net</module>
+    <module>kv-protocols/kv-grpc</module>
+    <module>kv-protocols/kv-thrift</module>
+    <module>kv-protocols/kv-lua</module>
+    <module>kv-protocols/kv-resp</module>
+    <module>kv-protocols/kv-etcd</module>
+    <module>runtime/transport-net</module>
     <module>transport-grpc</module>
     <module>transport-thrift</module>
     <module>kv-rocksdb</module>
-    <module>store-sqlite</module>
-    <module>store-rocksdb</module>
+    <module>addons/store-sqlite</module>
+    <module>addons/store-rocksdb</module>
     <module>tools/child-process</module>
-    <module>consensus-micrometer</module>
-    <module>consensus-admin</module>
-    <module>consensus-backup</module>
-    <module>integrations/backup-s3</module>
+    <module>addons/consensus-micrometer</module>
+    <module>addons/consensus-admin</module>
+    <module>addons/consensus-backup</module>
+    <module>addons/backup-s3</module>
     <module>packaging/shaded</module>
-    <module>integrations/spring-boot-starter</module>
+    <module>addons/spring-boot-starter</module>
     <module>tools/bench</module>
     <module>server</module>
     <module>cli</module>

@@ -229,7 +229,7 @@
         <configuration>
           <protoc>${protobuf.version}</protoc>
           <importPaths>
-            <importPath>${project.basedir}/../admin-protocol/src/main/protobuf</importPath>
+            <importPath>${project.basedir}/../runtime/admin-protocol/src/main/protobuf</importPath>
           </importPaths>
         </configuration>
         <executions>

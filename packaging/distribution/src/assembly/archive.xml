@@ -48,8 +48,8 @@
         <include>docs/**</include>
         <include>deploy/**</include>
         <include>examples/**</include>
-        <include>admin-protocol/src/main/protobuf/*</include>
-        <include>kv-thrift/src/main/thrift/*</include>
+        <include>runtime/admin-protocol/src/main/protobuf/*</include>
+        <include>kv-protocols/kv-thrift/src/main/thrift/*</include>
       </includes>
       <excludes>
         <exclude>**/target/**</exclude>

@@ -71,7 +71,7 @@ class TidyTest {
         assertThat(
                         linesWith(
                                 name ->
-                                        name.startsWith("consensus-runtime/src/main")
+                                        name.startsWith("runtime/consensus-runtime/src/main")
                                                 && !name.endsWith("/EventLog.java"),
                                 line ->
                                         PROTOCOL_WORD.matcher(line).find()

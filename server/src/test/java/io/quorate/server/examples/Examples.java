@@ -35,7 +35,7 @@ final class Examples {
     }
 
     static long useAServerOverThrift(List<String> endpoints) {
-        // begin kv-thrift/README.md
+        // begin kv-protocols/kv-thrift/README.md
         KvClientConfig config = KvClientConfig.of(endpoints).over("thrift"); // localhost:9090
         try (KvClient client = KvClient.create(config)) {
             return client.put("default", Bytes.utf8("greeting"), Bytes.utf8("hello")).join();
@@ -44,7 +44,7 @@ final class Examples {
     }
 
     static Committed<Long> transfer(KvClient client, Bytes a, Bytes b) {
-        // begin kv-client/src/main/java/io/quorate/kv/client/KvTransaction.java
+        // begin kv-protocols/kv-client/src/main/java/io/quorate/kv/client/KvTransaction.java
         Committed<Long> done =
                 client.runNow(transaction -> {
                     long from = amount(transaction.get("default", a).join());
@@ -66,7 +66,7 @@ final class Examples {
 
     static List<Long> writeOnce(KvClient client, List<KvEntry> orders) {
         List<Long> versions = new ArrayList<>();
-        // begin kv-client/src/main/java/io/quorate/kv/client/KvSession.java
+        // begin kv-protocols/kv-client/src/main/java/io/quorate/kv/client/KvSession.java
         try (KvSession session = client.session()) {
             for (KvEntry order : orders) {
                 versions.add(session.put("default", order.key(), order.value()).join());
@@ -78,7 +78,7 @@ final class Examples {
 
     static List<String> users(KvClient client) {
         List<String> users = new ArrayList<>();
-        // begin kv-client/src/main/java/io/quorate/kv/client/KvScan.java
+        // begin kv-protocols/kv-client/src/main/java/io/quorate/kv/client/KvScan.java
         RangeQuery all = RangeQuery.prefix("default", Bytes.utf8("user-"), Integer.MAX_VALUE);
         try (KvScan scan = client.scan(all, ReadMode.LINEARIZABLE)) {
             for (KvEntry entry : scan) {
@@ -90,7 +90,7 @@ final class Examples {
     }
 
     static CompletableFuture<Integer> count(KvScan scan) {
-        // begin kv-client/src/main/java/io/quorate/kv/client/KvScan.java
+        // begin kv-protocols/kv-client/src/main/java/io/quorate/kv/client/KvScan.java
         return scan.next()
                 .thenCompose(part ->
                         part.isEmpty()
@@ -102,7 +102,7 @@ final class Examples {
     static List<KvChange> follow(KvClient client, long from, int count)
             throws InterruptedException {
         List<KvChange> seen = new ArrayList<>();
-        // begin kv-client/src/main/java/io/quorate/kv/client/KvWatch.java
+        // begin kv-protocols/kv-client/src/main/java/io/quorate/kv/client/KvWatch.java
         try (KvWatch watch = client.watch("default", Bytes.utf8("user-"), from)) {
             while (seen.size() < count) {
                 seen.add(watch.next());

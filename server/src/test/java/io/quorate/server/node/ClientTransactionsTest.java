@@ -268,7 +268,7 @@ class ClientTransactionsTest {
                     .isInstanceOf(java.util.NoSuchElementException.class);
         }
         String here = "src/test/java/io/quorate/server/node/ClientTransactionsTest.java";
-        String there = "../kv-client/src/main/java/io/quorate/kv/client/KvTransaction.java";
+        String there = "../kv-protocols/kv-client/src/main/java/io/quorate/kv/client/KvTransaction.java";
         assertThat(between(there, "<pre>{@code", "}</pre>"))
                 .isNotEmpty()
                 .isEqualTo(between(here, "// begin of the example", "// end of the example"));

@@ -26,7 +26,7 @@ class NamespaceSimulationTest {
 
     private static final int WORLDS = WorldRange.size("quorate.namespace.worlds", 3, 2_000);
 
-    private static final String RUNTIME = "consensus-runtime/src/main/java/io/quorate/runtime/";
+    private static final String RUNTIME = "runtime/consensus-runtime/src/main/java/io/quorate/runtime/";
     private static final String STEP = RUNTIME + "placement/MoveStep";
     private static final String MOVER = RUNTIME + "placement/ReplicaMover";
     private static final String SERVER = "server/src/main/java/io/quorate/server/";

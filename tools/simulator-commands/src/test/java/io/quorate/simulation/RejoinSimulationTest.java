@@ -32,7 +32,7 @@ class RejoinSimulationTest {
     private static final MistakeSearch SEARCH =
             new MistakeSearch(
                     RejoinSimulationTest.class,
-                    Path.of("../../consensus-runtime/src/main/java/io/quorate/runtime"),
+                    Path.of("../../runtime/consensus-runtime/src/main/java/io/quorate/runtime"),
                     Integer.getInteger("quorate.planted.worlds", 300));
 
     @Test

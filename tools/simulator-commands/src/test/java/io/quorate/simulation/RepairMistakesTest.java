@@ -23,9 +23,9 @@ class RepairMistakesTest {
             new MistakeSearch(RepairMistakesTest.class, Path.of("../.."), 10_000);
 
     private static final String STORAGE =
-            "consensus-runtime/src/main/java/io/quorate/runtime/storage/";
+            "runtime/consensus-runtime/src/main/java/io/quorate/runtime/storage/";
     private static final String REPAIR =
-            "consensus-runtime/src/main/java/io/quorate/runtime/repair/";
+            "runtime/consensus-runtime/src/main/java/io/quorate/runtime/repair/";
     private static final String RAFT =
             "consensus-raft/src/main/java/io/quorate/raft/core/RaftLogFormat";
     private static final String PAXOS =

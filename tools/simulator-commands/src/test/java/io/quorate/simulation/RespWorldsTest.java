@@ -43,8 +43,8 @@ class RespWorldsTest {
                     "io.quorate.server.",
                     "io.quorate.simulation.");
 
-    private static final String RESP = "kv-resp/src/main/java/io/quorate/kv/resp/";
-    private static final String CALLS = "kv-protocol/src/main/java/io/quorate/kv/protocol/batch/";
+    private static final String RESP = "kv-protocols/kv-resp/src/main/java/io/quorate/kv/resp/";
+    private static final String CALLS = "kv-protocols/kv-protocol/src/main/java/io/quorate/kv/protocol/batch/";
     private static final String STATE = "kv-storage-api/src/main/java/io/quorate/kv/state/";
 
     static final List<PlantedMistake> IN_THE_PROGRAM =

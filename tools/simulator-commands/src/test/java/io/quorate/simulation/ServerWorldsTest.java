@@ -71,7 +71,7 @@ class ServerWorldsTest {
     void forwardedCallThatRunsForEachCopyIsFound() throws Exception {
         PlantedMistake mistake =
                 in(
-                                "consensus-runtime/src/main/java/io/quorate/runtime/forward/ForwardedCalls",
+                                "runtime/consensus-runtime/src/main/java/io/quorate/runtime/forward/ForwardedCalls",
                                 "a served call is not remembered")
                         .was("known.put(number, Served.RUNNING);")
                         .is("");

@@ -32,7 +32,7 @@ class ErrorCodesInProtoTest {
         Matcher comment =
                 CODES.matcher(
                         Files.readString(
-                                Path.of("../admin-protocol/src/main/protobuf/quorate_kv.proto")));
+                                Path.of("../../runtime/admin-protocol/src/main/protobuf/quorate_kv.proto")));
         assertThat(comment.find()).isTrue();
         Set<String> listed = new TreeSet<>();
         Matcher word = Pattern.compile("\\b[A-Z_]{3,}\\b").matcher(comment.group(1));
