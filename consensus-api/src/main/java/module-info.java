@@ -25,7 +25,7 @@ module io.quorate.api {
             io.quorate.transport.grpc,
             io.quorate.transport.thrift;
 
-    uses io.quorate.api.AdminPortProvider;
+    uses io.quorate.runtime.replica.AdminPortProvider;
     uses io.quorate.api.CheckpointFormat;
     uses io.quorate.api.EngineProvider;
     uses io.quorate.api.ReplicaRuntime;

@@ -29,7 +29,7 @@ module io.quorate.admin {
     opens io.quorate.admin.service;
     opens io.quorate.admin.status;
 
-    provides io.quorate.api.AdminPortProvider with
+    provides io.quorate.runtime.replica.AdminPortProvider with
             io.quorate.admin.port.GrpcAdminPortProvider,
             io.quorate.admin.port.GrpcClientPortProvider;
 }

@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.api.NodeId;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.Deadline;
 import io.quorate.kv.client.KvClientException;

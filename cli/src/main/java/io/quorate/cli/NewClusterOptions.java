@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.admin.status.ShellWord;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.UsageException;

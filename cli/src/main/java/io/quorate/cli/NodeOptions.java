@@ -3,7 +3,7 @@ package io.quorate.cli;
 import io.quorate.admin.status.ShellWord;
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import io.quorate.cli.command.ConfigFiles;
 import io.quorate.cli.command.ProtocolNames;
 import io.quorate.cli.command.SetOption;

@@ -2,7 +2,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.PemFiles;
+import io.quorate.support.tls.PemFiles;
 import io.quorate.cli.local.NewPorts;
 import io.quorate.process.UnusedPorts;
 import io.quorate.server.config.ConfigReader;

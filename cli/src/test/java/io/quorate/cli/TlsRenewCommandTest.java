@@ -3,7 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.CertificateValidity;
-import io.quorate.api.PemFiles;
+import io.quorate.support.tls.PemFiles;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.local.NodeCertificates;
 import io.quorate.cli.tls.CertificateAuthority;

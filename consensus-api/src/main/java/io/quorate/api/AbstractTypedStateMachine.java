@@ -1,6 +1,8 @@
 package io.quorate.api;
 
-import io.quorate.api.support.Shortage;
+import io.quorate.support.TypedFeed;
+import io.quorate.runtime.application.ApplicationCode;
+import io.quorate.api.internal.Shortage;
 import java.util.concurrent.Flow;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

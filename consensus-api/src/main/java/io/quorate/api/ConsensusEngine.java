@@ -141,7 +141,7 @@ public interface ConsensusEngine extends AutoCloseable {
      */
     EngineStatus status();
 
-    /** The quorum rule in effect, in the notation of {@link QuorumRule}; empty if unknown. */
+    /** The quorum rule in effect, in the notation of {@code QuorumRule}; empty if unknown. */
     default String quorum() {
         return "";
     }

@@ -1,6 +1,7 @@
 package io.quorate.api;
 
-import io.quorate.api.support.FutureFailure;
+import io.quorate.runtime.application.ApplicationCode;
+import io.quorate.api.internal.FutureFailure;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;

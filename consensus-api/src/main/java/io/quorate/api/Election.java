@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import io.quorate.runtime.replica.ElectionLoop;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

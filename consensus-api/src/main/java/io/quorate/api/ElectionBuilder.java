@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import io.quorate.runtime.replica.ElectionLoop;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;

@@ -1,5 +1,6 @@
 package io.quorate.api;
 
+import io.quorate.runtime.application.ApplicationCode;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -52,7 +52,7 @@ public interface EngineProvider extends Provider {
     /**
      * The keys of the settings that must be equal on all nodes. When a running group switches to
      * this engine, their values are fixed until the next switch. If one of them is {@code quorum},
-     * it must use the notation of {@link QuorumRule}; otherwise majority quorums are assumed.
+     * it must use the notation of {@code QuorumRule}; otherwise majority quorums are assumed.
      */
     default Set<String> groupSettings() {
         return Set.of();

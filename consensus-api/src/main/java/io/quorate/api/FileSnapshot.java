@@ -1,6 +1,6 @@
 package io.quorate.api;
 
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package io.quorate.api;
 
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;

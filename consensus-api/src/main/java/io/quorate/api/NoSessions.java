@@ -1,6 +1,6 @@
 package io.quorate.api;
 
-import io.quorate.api.support.Recipient;
+import io.quorate.support.Recipient;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,7 @@
 package io.quorate.api;
 
-import io.quorate.api.support.OpenParts;
+import io.quorate.runtime.application.ApplicationCode;
+import io.quorate.support.OpenParts;
 
 /** A replica that is only its engine, for a class path without a {@link ReplicaRuntime}. */
 record PlainGroup(

@@ -1,6 +1,6 @@
 package io.quorate.api;
 
-import io.quorate.api.support.SpoolFolder;
+import io.quorate.api.internal.SpoolFolder;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;

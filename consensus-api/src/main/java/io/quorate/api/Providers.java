@@ -1,6 +1,6 @@
 package io.quorate.api;
 
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

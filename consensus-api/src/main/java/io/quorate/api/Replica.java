@@ -1,7 +1,13 @@
 package io.quorate.api;
 
-import io.quorate.api.support.OpenParts;
-import io.quorate.api.support.TimedJoin;
+import io.quorate.runtime.replica.StateQueries;
+import io.quorate.runtime.replica.PendingQuery;
+import io.quorate.runtime.replica.PendingCommand;
+import io.quorate.runtime.replica.ElectionThreads;
+import io.quorate.runtime.application.Callbacks;
+import io.quorate.runtime.application.ApplicationCode;
+import io.quorate.support.OpenParts;
+import io.quorate.support.TimedJoin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,12 @@
 package io.quorate.api;
 
-import io.quorate.api.ProviderChoice.Part;
-import io.quorate.api.support.DigestInterval;
-import io.quorate.api.support.OpenParts;
+import io.quorate.runtime.replica.TransportChoice;
+import io.quorate.runtime.replica.ProviderChoice;
+import io.quorate.runtime.replica.PortChoices;
+import io.quorate.runtime.replica.AdminPortProvider;
+import io.quorate.runtime.replica.ProviderChoice.Part;
+import io.quorate.support.DigestInterval;
+import io.quorate.support.OpenParts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

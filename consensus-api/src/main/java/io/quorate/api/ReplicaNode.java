@@ -1,6 +1,10 @@
 package io.quorate.api;
 
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.ReservedGroups;
+import io.quorate.runtime.replica.ProviderChoice;
+import io.quorate.runtime.replica.ElectionThreads;
+import io.quorate.runtime.replica.AdminPortProvider;
+import io.quorate.support.OpenParts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,8 @@
 package io.quorate.api;
 
-import io.quorate.api.support.DigestInterval;
-import io.quorate.api.support.Recipient;
+import io.quorate.runtime.application.Callbacks;
+import io.quorate.support.DigestInterval;
+import io.quorate.support.Recipient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

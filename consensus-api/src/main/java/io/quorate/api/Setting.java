@@ -1,6 +1,6 @@
 package io.quorate.api;
 
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import java.math.BigDecimal;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

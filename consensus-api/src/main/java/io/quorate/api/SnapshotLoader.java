@@ -1,6 +1,6 @@
 package io.quorate.api;
 
-import io.quorate.api.support.Spool;
+import io.quorate.api.internal.Spool;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.quorate.api;
 
-import io.quorate.api.support.OverloadDetector;
+import io.quorate.api.internal.OverloadDetector;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,7 +1,8 @@
 package io.quorate.api;
 
-import io.quorate.api.support.CommandBoundary;
-import io.quorate.api.support.Shortage;
+import io.quorate.runtime.application.ApplicationCode;
+import io.quorate.api.internal.CommandBoundary;
+import io.quorate.api.internal.Shortage;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.quorate.api;
 
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

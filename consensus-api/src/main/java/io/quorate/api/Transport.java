@@ -1,6 +1,6 @@
 package io.quorate.api;
 
-import io.quorate.api.support.TransferBudget;
+import io.quorate.api.internal.TransferBudget;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

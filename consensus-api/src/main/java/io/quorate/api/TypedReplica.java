@@ -1,6 +1,7 @@
 package io.quorate.api;
 
-import io.quorate.api.support.FutureFailure;
+import io.quorate.runtime.replica.PendingCommand;
+import io.quorate.api.internal.FutureFailure;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

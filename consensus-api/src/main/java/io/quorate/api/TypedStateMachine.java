@@ -1,7 +1,8 @@
 package io.quorate.api;
 
-import io.quorate.api.support.CommandBoundary;
-import io.quorate.api.support.Spool;
+import io.quorate.runtime.application.ApplicationCode;
+import io.quorate.api.internal.CommandBoundary;
+import io.quorate.api.internal.Spool;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

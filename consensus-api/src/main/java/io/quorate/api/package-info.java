@@ -15,14 +15,14 @@
  *       CanonicalState} a form in which replicas can be compared. Remote callers ask for a {@link
  *       NamedQuery}; on plain bytes, their commands need a {@link CommandCheck}.
  *   <li>Snapshots: {@link StateSnapshot}, or as files a {@link FileSnapshot} or a {@link
- *       Checkpoint}. {@link SavedCounter} says how far a counter skips after a restore. With {@link
+ *       Checkpoint}. {@code SavedCounter} says how far a counter skips after a restore. With {@link
  *       BackgroundSave}, commands go on while a state in memory is saved.
  *   <li>Requests and their outcomes: {@link ProposalResult}, {@link ReadMode}, {@link ReadResult},
  *       {@link SubmitLimits}. {@link ConsensusError} has the reasons and the texts of failures.
  *   <li>Positions and the feed: a result comes {@link Positioned}, with a {@link Position} that a
  *       read can wait for. A {@link FeedSource} has a feed of {@link FeedEvent}s, which a reader
  *       follows from a {@link FeedPlace}, unless it gets a {@link PlaceGoneException}.
- *   <li>Operating a group: {@link GroupAdmin}, {@link Membership}, {@link QuorumRule}, {@link
+ *   <li>Operating a group: {@link GroupAdmin}, {@link Membership}, {@code QuorumRule}, {@link
  *       FoundingRule}. Watching it: {@link EngineStatus}, {@link EngineEvent}, {@link NodeStatus},
  *       {@link ReplacementStatus}, {@link BackupStatus}, {@link OperationProgress}, {@link
  *       Concern}. Changing its transport: {@link TransportChange}, {@link TransportChangeStatus}.
@@ -43,8 +43,8 @@
  *       {@link SnapshotStore} for each group.
  * </ul>
  *
- * <p>Every call of an application's code passes {@link ApplicationCode}. {@link ReplicaRuntime} and
- * {@link AdminPortProvider} connect Quorate's own modules. So do the subpackages {@code session}
+ * <p>Every call of an application's code passes {@code ApplicationCode}. {@link ReplicaRuntime} and
+ * {@code AdminPortProvider} connect Quorate's own modules. So do the subpackages {@code session}
  * (deduplication), {@code support} (files and threads) and {@code library} (versions of libraries).
  *
  * <p>The terms are independent of any protocol. A <em>position</em> is an index in a group's

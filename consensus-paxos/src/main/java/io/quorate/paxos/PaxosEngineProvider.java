@@ -13,7 +13,7 @@ import io.quorate.api.RecordSummary;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
-import io.quorate.api.library.Library;
+import io.quorate.support.library.Library;
 import io.quorate.paxos.core.NewGroup;
 import io.quorate.paxos.core.PaxosConfig;
 import io.quorate.paxos.core.PaxosCore;

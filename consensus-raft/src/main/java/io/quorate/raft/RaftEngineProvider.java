@@ -12,7 +12,7 @@ import io.quorate.api.RecordSummary;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
-import io.quorate.api.library.Library;
+import io.quorate.support.library.Library;
 import io.quorate.raft.core.NewGroup;
 import io.quorate.raft.core.RaftConfig;
 import io.quorate.raft.core.RaftCore;

@@ -14,7 +14,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.it.Brittle.Code;
 import java.io.IOException;
 import java.nio.file.Files;

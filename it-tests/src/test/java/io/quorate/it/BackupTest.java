@@ -10,7 +10,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Election;
 import io.quorate.api.NodeId;
-import io.quorate.api.SavedCounter;
+import io.quorate.support.SavedCounter;
 import io.quorate.api.Storage;
 import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.local.Folders;

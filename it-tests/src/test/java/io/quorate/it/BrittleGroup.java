@@ -14,7 +14,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.TypedReplica;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.it.Brittle.Code;
 import java.io.IOException;
 import java.nio.file.Path;

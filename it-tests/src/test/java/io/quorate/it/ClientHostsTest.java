@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.api.HostPort;
 import io.quorate.api.ReadMode;
-import io.quorate.api.support.HostLookups;
+import io.quorate.support.net.HostLookups;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.grpc.GrpcKvProtocol;

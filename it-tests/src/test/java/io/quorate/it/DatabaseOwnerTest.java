@@ -8,7 +8,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.runtime.restore.Backups;
 import java.io.IOException;
 import java.nio.file.Files;

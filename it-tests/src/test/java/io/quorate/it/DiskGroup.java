@@ -10,7 +10,7 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TransactionalStateMachine;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

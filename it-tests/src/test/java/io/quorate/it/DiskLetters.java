@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Codec;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TransactionalStateMachine;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.store.rocksdb.KeyValues;
 import io.quorate.store.rocksdb.RocksStore;
 import io.quorate.store.sqlite.SqliteStore;

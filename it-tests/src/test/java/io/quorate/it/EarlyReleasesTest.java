@@ -16,7 +16,7 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TypedStateMachine;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import io.quorate.api.ProposalResult;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.runtime.restore.Backups;
 import java.io.DataOutputStream;
 import java.io.IOException;

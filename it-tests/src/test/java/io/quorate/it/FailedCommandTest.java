@@ -17,7 +17,7 @@ import io.quorate.api.FailedCommands;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.Replica;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteGroup;
 import io.quorate.process.UnusedPorts;

@@ -12,7 +12,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Election;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.it.FaultyCode.Fault;
 import java.io.FileNotFoundException;
 import java.io.IOException;

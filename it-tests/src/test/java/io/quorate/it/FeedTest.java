@@ -19,7 +19,7 @@ import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
-import io.quorate.api.TypedFeed;
+import io.quorate.support.TypedFeed;
 import io.quorate.api.TypedReplica;
 import io.quorate.it.ReplicaGroup.Journal;
 import io.quorate.runtime.restore.Backups;

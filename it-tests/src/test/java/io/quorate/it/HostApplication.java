@@ -12,7 +12,7 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.it.RecordedApplication.Notes;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.client.KvClient;

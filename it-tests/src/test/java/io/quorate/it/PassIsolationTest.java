@@ -3,7 +3,7 @@ package io.quorate.it;
 import static io.quorate.it.NodeCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Codec;
 import io.quorate.api.TypedStateMachine;
 import java.io.DataInputStream;

@@ -6,7 +6,7 @@ import io.quorate.api.Decision;
 import io.quorate.api.DurableStateMachine;
 import io.quorate.api.FileSnapshot;
 import io.quorate.api.StateSnapshot;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -11,7 +11,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.backup.archive.Identities;
 import io.quorate.it.ReplicaGroup.Journal;
 import io.quorate.process.UnusedPorts;

@@ -13,7 +13,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.SubmitLimits;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.it.RecordedApplication.Notes;
 import io.quorate.process.UnusedPorts;
 import java.io.ByteArrayOutputStream;

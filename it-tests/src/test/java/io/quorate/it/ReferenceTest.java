@@ -2,7 +2,7 @@ package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.session.SessionTable;
+import io.quorate.support.session.SessionTable;
 import io.quorate.cli.command.CommandReference;
 import io.quorate.kv.ColumnFamilies;
 import io.quorate.kv.KvCommand;

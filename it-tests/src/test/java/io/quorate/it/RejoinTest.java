@@ -15,7 +15,7 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;

@@ -8,7 +8,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.it.ReplicaGroup.Journal;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Positioned;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteClientBuilder;
 import io.quorate.client.RemoteGroup;

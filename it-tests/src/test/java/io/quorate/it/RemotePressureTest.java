@@ -10,7 +10,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedStateMachine;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteGroup;
 import io.quorate.process.UnusedPorts;

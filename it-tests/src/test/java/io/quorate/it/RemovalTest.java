@@ -17,7 +17,7 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.group.RemovalWatch;
 import io.quorate.transport.inmemory.InMemoryNetwork;

@@ -10,7 +10,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateMachine;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

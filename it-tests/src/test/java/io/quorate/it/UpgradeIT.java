@@ -11,7 +11,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.process.UnusedPorts;
 import io.quorate.testing.Checkout;
 import java.io.BufferedReader;

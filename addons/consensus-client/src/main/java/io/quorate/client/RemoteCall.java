@@ -1,7 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.api.ConsensusException;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.client.group.ClientHost;
 import io.quorate.client.group.Receiver;
 import java.util.concurrent.CompletableFuture;

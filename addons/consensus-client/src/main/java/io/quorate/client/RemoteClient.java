@@ -1,7 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.api.Codec;
-import io.quorate.api.support.TimedJoin;
+import io.quorate.support.TimedJoin;
 import io.quorate.client.group.ClientHost;
 import io.quorate.client.group.Groups;
 import java.time.Duration;

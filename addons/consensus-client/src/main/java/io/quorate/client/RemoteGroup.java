@@ -15,7 +15,7 @@ import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
 import io.quorate.api.SubmitLimits;
-import io.quorate.api.TypedFeed;
+import io.quorate.support.TypedFeed;
 import io.quorate.api.TypedReplica;
 import io.quorate.client.group.ClientHost;
 import io.quorate.client.group.GroupClient;

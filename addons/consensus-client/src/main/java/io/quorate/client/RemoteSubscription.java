@@ -7,7 +7,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.FeedEvent;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.PlaceGoneException;
-import io.quorate.api.support.SerialSubscription;
+import io.quorate.support.SerialSubscription;
 import io.quorate.client.group.ClientHost;
 import io.quorate.client.group.FeedReader;
 import io.quorate.client.group.GroupClient;

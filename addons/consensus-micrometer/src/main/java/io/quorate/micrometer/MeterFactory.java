@@ -5,8 +5,8 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
-import io.quorate.api.library.Library;
-import io.quorate.api.library.LibraryCheck;
+import io.quorate.support.library.Library;
+import io.quorate.support.library.LibraryCheck;
 import java.util.function.DoubleSupplier;
 
 /** Registers meters whose names begin with one prefix, and that share tags. */

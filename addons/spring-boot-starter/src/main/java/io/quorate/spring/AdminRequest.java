@@ -6,7 +6,7 @@ import io.quorate.api.GroupAdmin;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;

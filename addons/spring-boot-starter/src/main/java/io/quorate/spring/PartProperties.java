@@ -5,7 +5,7 @@ import io.quorate.api.Providers;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -10,7 +10,7 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.ReplicaNodeBuilder;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TypedReplica;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;

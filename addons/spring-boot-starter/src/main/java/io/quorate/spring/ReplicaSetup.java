@@ -2,7 +2,7 @@ package io.quorate.spring;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.quorate.api.AdminPortProvider;
+import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
@@ -16,8 +16,8 @@ import io.quorate.api.StorageProvider;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TransportChange;
 import io.quorate.api.TransportProvider;
-import io.quorate.api.support.DigestInterval;
-import io.quorate.api.support.TypedText;
+import io.quorate.support.DigestInterval;
+import io.quorate.api.internal.TypedText;
 import io.quorate.runtime.backup.BackupSchedulerProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngineFactory;

@@ -1,6 +1,6 @@
 package io.quorate.cli.backup;
 
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.backup.store.ObjectStores;
 import io.quorate.cli.command.ProgressLine;
 import io.quorate.cli.command.UsageException;

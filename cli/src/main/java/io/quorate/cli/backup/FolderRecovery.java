@@ -4,7 +4,7 @@ import io.quorate.admin.v1.Namespace;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.cli.local.ClusterFolder;
 import io.quorate.cli.local.FolderMembers;
 import io.quorate.runtime.backup.BackupFile;

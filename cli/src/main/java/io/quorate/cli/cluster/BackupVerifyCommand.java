@@ -1,7 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.admin.json.Json;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.Sha256;
 import io.quorate.backup.restore.Verifier;

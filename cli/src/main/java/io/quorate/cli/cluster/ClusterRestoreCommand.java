@@ -3,7 +3,7 @@ package io.quorate.cli.cluster;
 import io.quorate.admin.json.Json;
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.restore.Reach;
 import io.quorate.cli.backup.ArchiveOptions;

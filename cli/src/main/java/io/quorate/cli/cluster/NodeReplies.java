@@ -4,7 +4,7 @@ import io.quorate.admin.json.Json;
 import io.quorate.admin.json.StoppedNodes;
 import io.quorate.admin.status.GroupStatus;
 import io.quorate.api.NodeId;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.cli.command.Failure;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.client.KvClientException;

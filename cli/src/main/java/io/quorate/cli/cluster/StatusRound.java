@@ -1,7 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.api.HostPort;
-import io.quorate.api.support.HostLookups;
+import io.quorate.support.net.HostLookups;
 import io.quorate.cli.command.BackgroundTasks;
 import io.quorate.cli.command.SharedTimeout;
 import io.quorate.kv.client.KvClient;

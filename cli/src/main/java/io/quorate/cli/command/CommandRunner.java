@@ -1,8 +1,8 @@
 package io.quorate.cli.command;
 
 import io.quorate.admin.json.Json;
-import io.quorate.api.support.FutureFailure;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.FutureFailure;
+import io.quorate.api.internal.TypedText;
 import io.quorate.server.config.Similar;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;

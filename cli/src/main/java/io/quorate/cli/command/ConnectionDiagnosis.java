@@ -1,10 +1,10 @@
 package io.quorate.cli.command;
 
 import io.quorate.api.HostPort;
-import io.quorate.api.support.AddressRace;
-import io.quorate.api.support.BlockingSockets;
-import io.quorate.api.support.HostLookups;
-import io.quorate.api.support.ThreadSet;
+import io.quorate.support.net.AddressRace;
+import io.quorate.support.net.BlockingSockets;
+import io.quorate.support.net.HostLookups;
+import io.quorate.support.ThreadSet;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.protocol.KvTls;
 import java.io.EOFException;

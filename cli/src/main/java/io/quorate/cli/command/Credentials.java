@@ -1,6 +1,6 @@
 package io.quorate.cli.command;
 
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;

@@ -1,7 +1,7 @@
 package io.quorate.cli.command;
 
 import io.quorate.api.HostPort;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

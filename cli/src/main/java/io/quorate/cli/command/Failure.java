@@ -3,7 +3,7 @@ package io.quorate.cli.command;
 import io.quorate.admin.json.Json;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.client.KvClientConfig;

@@ -1,6 +1,6 @@
 package io.quorate.cli.command;
 
-import io.quorate.api.SavedText;
+import io.quorate.support.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
 

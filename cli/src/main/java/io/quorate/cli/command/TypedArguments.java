@@ -1,6 +1,6 @@
 package io.quorate.cli.command;
 
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.quorate.cli.demo;
 
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.client.KvClientException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.quorate.cli.demo;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.client.KvClient;

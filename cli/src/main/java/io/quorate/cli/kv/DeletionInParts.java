@@ -2,7 +2,7 @@ package io.quorate.cli.kv;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.kv.KeyRange;
 import io.quorate.kv.KvEntry;

@@ -1,6 +1,6 @@
 package io.quorate.cli.kv;
 
-import io.quorate.api.SavedText;
+import io.quorate.support.SavedText;
 import io.quorate.cli.command.ByteText;
 import io.quorate.cli.command.UsageException;
 import java.io.BufferedReader;

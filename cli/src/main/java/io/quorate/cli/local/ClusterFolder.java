@@ -2,7 +2,7 @@ package io.quorate.cli.local;
 
 import io.quorate.admin.wire.Role;
 import io.quorate.api.NodeId;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.server.config.PlainPath;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import com.google.common.io.MoreFiles;
 import io.quorate.api.ClusterId;
 import io.quorate.api.HostPort;
 import io.quorate.api.Providers;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.process.UnusedPorts;
 import io.quorate.server.config.Config;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.quorate.cli.local;
 import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.UsersText;
 import io.quorate.admin.wire.Role;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.cli.tls.SecretFiles;
 import java.io.IOException;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.cli.local;
 
 import io.quorate.api.NodeId;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;

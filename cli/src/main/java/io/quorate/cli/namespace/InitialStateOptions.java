@@ -3,7 +3,7 @@ package io.quorate.cli.namespace;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.admin.v1.NamespaceStatus;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.backup.archive.Archive;
 import io.quorate.cli.backup.ArchiveOptions;
 import io.quorate.cli.backup.ArchivedCluster;

@@ -7,7 +7,7 @@ import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.admin.v1.NamespaceRestore;
 import io.quorate.admin.v1.NamespaceStatus;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.OptionValues;

@@ -2,8 +2,8 @@ package io.quorate.cli.tls;
 
 import io.quorate.admin.access.CertificateRenewal;
 import io.quorate.api.CertificateValidity;
-import io.quorate.api.PemFiles;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.support.tls.PemFiles;
+import io.quorate.api.internal.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

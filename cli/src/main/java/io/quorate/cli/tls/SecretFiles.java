@@ -1,7 +1,7 @@
 package io.quorate.cli.tls;
 
-import io.quorate.api.support.DurableFiles;
-import io.quorate.api.support.PrivateFiles;
+import io.quorate.api.internal.DurableFiles;
+import io.quorate.api.internal.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.quorate.cli.user;
 import io.quorate.admin.access.TokenText;
 import io.quorate.admin.json.Json;
 import io.quorate.admin.v1.Secrets;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.cli.command.UsageException;
 import io.quorate.cli.tls.SecretFiles;
 import io.quorate.kv.client.KvClientException;

@@ -11,7 +11,7 @@ import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedStateMachine;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.cli.Cli;
 import io.quorate.process.UnusedPorts;
 import java.io.DataInputStream;

@@ -9,7 +9,7 @@ import io.quorate.admin.access.UsersText;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
-import io.quorate.api.support.PrivateFiles;
+import io.quorate.api.internal.PrivateFiles;
 import io.quorate.cli.Cli;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;

@@ -3,7 +3,7 @@ package io.quorate.cli.cluster;
 import static io.quorate.cli.cluster.FolderCluster.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.archive.SnapshotName;

@@ -2,7 +2,7 @@ package io.quorate.cli.namespace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.cli.Cli;
 import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.config.NodeConfig;

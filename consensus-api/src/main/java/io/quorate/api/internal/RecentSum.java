@@ -1,4 +1,4 @@
-package io.quorate.api.support;
+package io.quorate.api.internal;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

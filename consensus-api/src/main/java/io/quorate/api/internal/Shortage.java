@@ -1,4 +1,4 @@
-package io.quorate.api.support;
+package io.quorate.api.internal;
 
 import java.io.FileNotFoundException;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.quorate.api.support;
+package io.quorate.api.internal;
 
 import java.util.Collection;
 import java.util.List;

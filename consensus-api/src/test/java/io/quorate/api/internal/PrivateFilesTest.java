@@ -1,4 +1,4 @@
-package io.quorate.api.support;
+package io.quorate.api.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -7,7 +7,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import io.quorate.api.ReadMode;
 import io.quorate.mock.core.MockMessage.Append;
 import io.quorate.mock.core.MockMessage.AppendReply;

@@ -3,7 +3,7 @@ package io.quorate.paxos.core;
 import static io.quorate.runtime.Invariant.check;
 
 import io.quorate.api.NodeId;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -22,7 +22,7 @@
  *   <li>The log: {@code SlotTable} in memory, and {@code Records} on disk.
  *   <li>Reads: {@code Reads}, {@code ReadRounds}, {@code PeerReads}.
  *   <li>Members: {@code MemberChange} changes them and promotes learners; {@code Configurations}.
- *       {@link Quorums} implements the kinds of {@link io.quorate.api.QuorumRule}.
+ *       {@link Quorums} implements the kinds of {@link io.quorate.support.QuorumRule}.
  *   <li>Leadership transfer: {@code LeadershipTransfer}, and by priority {@code PriorityTakeover}.
  *   <li>For tools: {@code StatusReport}, {@link RecordText}, {@link PaxosLogFormat}, {@link
  *       NewGroup}.

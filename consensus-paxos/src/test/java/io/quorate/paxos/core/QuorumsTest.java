@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.NodeId;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.quorate.api.Capability;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import io.quorate.api.ReadMode;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.CoreFactory.CoreContext;

@@ -1,7 +1,7 @@
 package io.quorate.kv.rocksdb;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.Shortage;
 import io.quorate.kv.StoreSize;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.quorate.kv.rocksdb;
 
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.Shortage;
 import io.quorate.kv.KvSnapshotFormat;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.quorate.kv.rocksdb;
 
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.Shortage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;

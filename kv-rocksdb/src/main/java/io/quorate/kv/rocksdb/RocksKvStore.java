@@ -2,7 +2,7 @@ package io.quorate.kv.rocksdb;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.StateSnapshot;
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.Shortage;
 import io.quorate.kv.HeldState;
 import io.quorate.kv.KvDigest;
 import io.quorate.kv.KvOutcome;

@@ -2,9 +2,9 @@ package io.quorate.kv.rocksdb;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import io.quorate.api.support.DirectoryLock;
-import io.quorate.api.support.DurableFiles;
-import io.quorate.api.support.PrivateFiles;
+import io.quorate.support.DirectoryLock;
+import io.quorate.api.internal.DurableFiles;
+import io.quorate.api.internal.PrivateFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

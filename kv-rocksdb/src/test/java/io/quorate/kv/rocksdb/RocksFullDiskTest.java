@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.StateSnapshot;
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.Shortage;
 import io.quorate.kv.KvCursor;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvOperation;

@@ -1,6 +1,6 @@
 package io.quorate.kv.state;
 
-import io.quorate.api.SavedCounter;
+import io.quorate.support.SavedCounter;
 import java.nio.ByteBuffer;
 
 /**

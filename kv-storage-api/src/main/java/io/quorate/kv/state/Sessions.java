@@ -1,8 +1,8 @@
 package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.session.SessionTable;
-import io.quorate.api.session.SessionTable.Session;
+import io.quorate.support.session.SessionTable;
+import io.quorate.support.session.SessionTable.Session;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvOperationCodec;

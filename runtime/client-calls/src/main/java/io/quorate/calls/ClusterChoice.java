@@ -1,7 +1,7 @@
 package io.quorate.calls;
 
-import io.quorate.api.session.ClusterCheck;
-import io.quorate.api.session.ClusterIdentity;
+import io.quorate.support.session.ClusterCheck;
+import io.quorate.support.session.ClusterIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.quorate.calls;
 
-import io.quorate.api.session.ClusterIdentity;
+import io.quorate.support.session.ClusterIdentity;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package io.quorate.calls;
 
-import io.quorate.api.session.ClusterIdentity;
+import io.quorate.support.session.ClusterIdentity;
 import io.quorate.calls.ClusterChoice.Unchecked;
 import java.util.List;
 import java.util.Map;

@@ -3,10 +3,10 @@ package io.quorate.calls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.ClusterId;
-import io.quorate.api.SavedCounter;
-import io.quorate.api.session.ClusterCheck;
-import io.quorate.api.session.ClusterIdentity;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.support.SavedCounter;
+import io.quorate.support.session.ClusterCheck;
+import io.quorate.support.session.ClusterIdentity;
+import io.quorate.api.internal.FutureFailure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.quorate.api.support;
+package io.quorate.support;
 
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,6 @@
-package io.quorate.api;
+package io.quorate.support;
 
+import io.quorate.api.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
-package io.quorate.api.support;
+package io.quorate.support;
 
+import io.quorate.api.internal.RecentSum;
 import java.time.Duration;
 
 /**

@@ -1,4 +1,4 @@
-package io.quorate.api.support;
+package io.quorate.support;
 
 import java.io.IOException;
 import java.io.InputStream;

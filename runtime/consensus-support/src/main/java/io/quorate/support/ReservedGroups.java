@@ -1,4 +1,9 @@
-package io.quorate.api;
+package io.quorate.support;
+
+import io.quorate.api.TransportChange;
+import io.quorate.api.Transport;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.Replica;
 
 /**
  * The group numbers that Quorate's own messages use on a {@link Transport}. A node drops the

@@ -1,4 +1,4 @@
-package io.quorate.api.support;
+package io.quorate.support;
 
 /**
  * Bounds the commands in flight by the size of recent results, so that their session rarely lacks

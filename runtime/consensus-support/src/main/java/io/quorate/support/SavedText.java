@@ -1,4 +1,4 @@
-package io.quorate.api;
+package io.quorate.support;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

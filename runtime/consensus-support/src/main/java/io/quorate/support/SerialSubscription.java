@@ -1,4 +1,4 @@
-package io.quorate.api.support;
+package io.quorate.support;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;

@@ -1,5 +1,11 @@
-package io.quorate.api;
+package io.quorate.support;
 
+import io.quorate.api.FeedEvent;
+import io.quorate.api.EncodedResult;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Codec;
+import io.quorate.api.Bytes;
 import java.util.Objects;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;

@@ -22,6 +22,18 @@
  * </ul>
  */
 @NullMarked
-package io.quorate.api.support;
+package io.quorate.support;
 
+import io.quorate.api.internal.TransferBudget;
+import io.quorate.api.internal.SpoolFolder;
+import io.quorate.api.internal.Spool;
+import io.quorate.api.internal.RateLimit;
+import io.quorate.api.internal.PrivateFiles;
+import io.quorate.api.internal.OverloadDetector;
+import io.quorate.support.net.HostLookups;
+import io.quorate.api.internal.FastestAnswers;
+import io.quorate.api.internal.DurableFiles;
+import io.quorate.support.net.ConnectionLog;
+import io.quorate.support.net.BlockingSockets;
+import io.quorate.support.net.AddressRace;
 import org.jspecify.annotations.NullMarked;

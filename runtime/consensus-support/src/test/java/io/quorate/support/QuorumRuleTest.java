@@ -1,7 +1,8 @@
-package io.quorate.api;
+package io.quorate.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.NodeId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;

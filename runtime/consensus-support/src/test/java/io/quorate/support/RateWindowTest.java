@@ -1,4 +1,4 @@
-package io.quorate.api.support;
+package io.quorate.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

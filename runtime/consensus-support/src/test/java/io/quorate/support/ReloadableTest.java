@@ -1,8 +1,8 @@
-package io.quorate.api.support;
+package io.quorate.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.support.Reloadable.Outcome;
+import io.quorate.support.Reloadable.Outcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import io.quorate.admin.access.UserLookup;
 import io.quorate.admin.v1.RedisLimits;
 import io.quorate.admin.wire.CallFailure;
 import io.quorate.admin.wire.Role;
-import io.quorate.api.session.ClusterCheck;
+import io.quorate.support.session.ClusterCheck;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;

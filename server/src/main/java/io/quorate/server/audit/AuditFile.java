@@ -1,7 +1,7 @@
 package io.quorate.server.audit;
 
-import io.quorate.api.support.DurableFiles;
-import io.quorate.api.support.PrivateFiles;
+import io.quorate.api.internal.DurableFiles;
+import io.quorate.api.internal.PrivateFiles;
 import io.quorate.server.config.AuditConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;

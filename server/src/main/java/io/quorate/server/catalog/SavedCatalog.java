@@ -2,7 +2,7 @@ package io.quorate.server.catalog;
 
 import com.google.common.hash.Hashing;
 import io.quorate.admin.v1.NamespaceCatalog;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.lifecycle.NodeService;

@@ -1,13 +1,13 @@
 package io.quorate.server.clock;
 
-import static io.quorate.api.session.ClockReadings.WRONG_MILLIS;
+import static io.quorate.support.session.ClockReadings.WRONG_MILLIS;
 
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
-import io.quorate.api.session.ClockReadings;
-import io.quorate.api.session.GroupTime;
+import io.quorate.support.session.ClockReadings;
+import io.quorate.support.session.GroupTime;
 import io.quorate.kv.state.TimeOffset;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;

@@ -1,6 +1,6 @@
 package io.quorate.server.clock;
 
-import static io.quorate.api.session.ClockReadings.WRONG_MILLIS;
+import static io.quorate.support.session.ClockReadings.WRONG_MILLIS;
 import static io.quorate.server.clock.Clocks.TOLERANCE_MILLIS;
 
 import io.quorate.api.ConsensusEngine;

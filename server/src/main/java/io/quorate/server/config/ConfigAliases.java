@@ -1,6 +1,6 @@
 package io.quorate.server.config;
 
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.server.config;
 
 import io.quorate.api.Setting;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import io.quorate.server.dialect.Form;
 import io.quorate.server.dialect.Given;
 import io.quorate.server.dialect.Numbers;

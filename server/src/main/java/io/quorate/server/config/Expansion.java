@@ -1,6 +1,6 @@
 package io.quorate.server.config;
 
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;

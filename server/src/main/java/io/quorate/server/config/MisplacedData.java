@@ -1,6 +1,6 @@
 package io.quorate.server.config;
 
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.quorate.server.config;
 
 import io.quorate.api.NodeId;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.runtime.backup.SetAside;
 import java.io.IOException;
 import java.io.UncheckedIOException;

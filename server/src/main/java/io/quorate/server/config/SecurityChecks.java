@@ -2,7 +2,7 @@ package io.quorate.server.config;
 
 import io.quorate.admin.access.AdminAccess;
 import io.quorate.admin.access.TokenText;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package io.quorate.server.config;
 
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * random ID in the first line, and the origin in the second.
  *
  * @param ids that ID; none if the folder has no usable file
- * @param origin see {@link io.quorate.api.session.ClusterIdentity#origin}
+ * @param origin see {@link io.quorate.support.session.ClusterIdentity#origin}
  */
 public record StandaloneIdentity(List<String> ids, String origin) {
 

@@ -1,7 +1,7 @@
 package io.quorate.server.config;
 
 import io.quorate.api.Setting;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -4,7 +4,7 @@ import io.quorate.admin.access.Caller;
 import io.quorate.admin.access.UsersFile;
 import io.quorate.admin.wire.TlsContent;
 import io.quorate.api.TlsStatus;
-import io.quorate.api.support.Reloadable;
+import io.quorate.support.Reloadable;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;

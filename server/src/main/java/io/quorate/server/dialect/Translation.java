@@ -4,7 +4,7 @@ import io.quorate.api.HostPort;
 import io.quorate.api.Providers;
 import io.quorate.api.Setting;
 import io.quorate.api.TransportProvider;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import io.quorate.kv.protocol.KvProtocol;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

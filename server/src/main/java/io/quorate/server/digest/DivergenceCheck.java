@@ -1,5 +1,6 @@
-package io.quorate.runtime.digest;
+package io.quorate.server.digest;
 
+import io.quorate.runtime.digest.DigestTally;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Membership;

@@ -5,7 +5,6 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.v1.StatusReply;
-import io.quorate.runtime.digest.DivergenceCheck;
 import io.quorate.server.kv.ReplicatedDatabase;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.PeerDirectory;

@@ -1,5 +1,7 @@
-package io.quorate.runtime.digest;
+package io.quorate.server.digest;
 
+import io.quorate.runtime.digest.StateHash;
+import io.quorate.runtime.digest.DigestPositions;
 import io.quorate.api.Bytes;
 import io.quorate.api.StateSnapshot;
 import java.io.IOException;

@@ -9,8 +9,6 @@ import io.quorate.api.StateMachine;
 import io.quorate.kv.StateDigest;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.digest.DigestedStateMachine;
-import io.quorate.runtime.digest.IntervalDigests;
-import io.quorate.runtime.digest.RequestedDigests;
 import io.quorate.runtime.digest.SharedRun;
 import io.quorate.runtime.support.OpenResults;
 import io.quorate.server.config.NodeConfig;

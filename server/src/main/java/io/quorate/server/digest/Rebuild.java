@@ -6,7 +6,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.StateMachine;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.trial.TrialState;

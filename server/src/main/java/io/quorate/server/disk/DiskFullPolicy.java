@@ -3,7 +3,7 @@ package io.quorate.server.disk;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import io.quorate.server.kv.QuotaFullException;
 import java.util.Comparator;
 import java.util.List;

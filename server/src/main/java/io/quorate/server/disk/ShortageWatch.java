@@ -2,7 +2,7 @@ package io.quorate.server.disk;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.Shortage;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.WritePause;
 import io.quorate.runtime.generation.StoredGroup;

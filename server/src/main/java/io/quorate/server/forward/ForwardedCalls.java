@@ -1,11 +1,13 @@
-package io.quorate.runtime.forward;
+package io.quorate.server.forward;
 
+import io.quorate.runtime.forward.Run;
+import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
-import io.quorate.api.session.SequenceWindow;
+import io.quorate.support.session.SequenceWindow;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

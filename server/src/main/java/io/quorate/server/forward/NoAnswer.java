@@ -1,4 +1,4 @@
-package io.quorate.runtime.forward;
+package io.quorate.server.forward;
 
 /** The failure of a forwarded call that its receiver has not answered. */
 public final class NoAnswer extends RuntimeException {

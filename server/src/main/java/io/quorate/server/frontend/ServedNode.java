@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
 import io.quorate.api.Settings;
-import io.quorate.api.support.ApplyCost;
+import io.quorate.support.ApplyCost;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.program.CallLimits;

@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineLimits;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;

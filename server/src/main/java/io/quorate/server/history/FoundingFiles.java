@@ -2,7 +2,7 @@ package io.quorate.server.history;
 
 import io.quorate.api.FoundingRule;
 import io.quorate.api.Providers;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;

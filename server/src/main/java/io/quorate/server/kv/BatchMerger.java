@@ -1,6 +1,6 @@
 package io.quorate.server.kv;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.kv.protocol.batch.BatchPacer;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;

@@ -2,7 +2,7 @@ package io.quorate.server.kv;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.RangeQuery;

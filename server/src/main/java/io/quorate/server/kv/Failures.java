@@ -3,7 +3,7 @@ package io.quorate.server.kv;
 import io.quorate.admin.service.CallFailures;
 import io.quorate.admin.wire.CallFailure;
 import io.quorate.api.Member;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.KvException;
 import io.quorate.kv.OutcomeUnknownException;

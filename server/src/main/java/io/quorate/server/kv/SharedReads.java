@@ -1,6 +1,6 @@
 package io.quorate.server.kv;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadResult;
 import java.util.ArrayDeque;

@@ -3,7 +3,7 @@ package io.quorate.server.kv;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.ReadMode;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.ChangePage;
 import io.quorate.kv.ChangeQuery;
 import io.quorate.kv.KvChange;

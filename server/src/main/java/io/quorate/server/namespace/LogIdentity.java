@@ -1,6 +1,6 @@
 package io.quorate.server.namespace;
 
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.runtime.node.NestedNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.quorate.server.namespace;
 
 import io.quorate.admin.v1.Namespace;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.server.config.NodeConfig;

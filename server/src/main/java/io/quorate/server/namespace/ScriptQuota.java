@@ -2,7 +2,7 @@ package io.quorate.server.namespace;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvException;
 import io.quorate.kv.KvOutcome;

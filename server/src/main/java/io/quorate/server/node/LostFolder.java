@@ -9,7 +9,7 @@ import io.quorate.api.Providers;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
-import io.quorate.api.support.DirectoryLock;
+import io.quorate.support.DirectoryLock;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.rejoin.RejoinHost;
 import io.quorate.server.config.NodeConfig;

@@ -3,7 +3,7 @@ package io.quorate.server.node;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.Container;

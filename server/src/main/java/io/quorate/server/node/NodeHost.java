@@ -1,7 +1,7 @@
 package io.quorate.server.node;
 
 import io.quorate.api.ConsensusError;
-import io.quorate.api.support.PrivateFiles;
+import io.quorate.api.internal.PrivateFiles;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.rejoin.RejoinHost;
 import io.quorate.runtime.start.Opening;

@@ -12,7 +12,7 @@ import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportLimits;
 import io.quorate.api.TransportProvider;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;

@@ -6,7 +6,7 @@ import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.rejoin.StateCopy;
 import io.quorate.server.config.NodeConfig;

@@ -3,7 +3,7 @@ package io.quorate.server.node;
 import io.quorate.admin.status.ShellWord;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
-import io.quorate.api.support.DirectoryLock;
+import io.quorate.support.DirectoryLock;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Rebuild;

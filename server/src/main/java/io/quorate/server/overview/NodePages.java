@@ -5,7 +5,7 @@ import io.quorate.admin.page.Pages;
 import io.quorate.admin.page.Reply;
 import io.quorate.admin.page.Request;
 import io.quorate.admin.wire.Role;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import io.quorate.server.config.LogConfig;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.log.Logging;

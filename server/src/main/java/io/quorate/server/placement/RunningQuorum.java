@@ -8,7 +8,7 @@ import io.quorate.admin.v1.NamespaceStatus;
 import io.quorate.admin.v1.ReplicaState;
 import io.quorate.admin.v1.ReplicaStatus;
 import io.quorate.api.NodeId;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

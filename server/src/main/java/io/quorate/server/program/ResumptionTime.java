@@ -1,6 +1,6 @@
 package io.quorate.server.program;
 
-import io.quorate.api.session.ClockReadings;
+import io.quorate.support.session.ClockReadings;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

@@ -2,7 +2,7 @@ package io.quorate.server.program;
 
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
-import io.quorate.api.session.ClockReadings;
+import io.quorate.support.session.ClockReadings;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.state.RestoredState;
 import io.quorate.kv.state.VersionedStore;

@@ -2,7 +2,7 @@ package io.quorate.server.repair;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.quorate.server.repair;
 
-import io.quorate.api.support.DirectoryLock;
+import io.quorate.support.DirectoryLock;
 import io.quorate.server.config.NodeConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;

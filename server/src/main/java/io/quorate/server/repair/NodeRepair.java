@@ -3,7 +3,7 @@ package io.quorate.server.repair;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Providers;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;

@@ -1,7 +1,7 @@
 package io.quorate.server.repair;
 
 import io.quorate.api.NodeId;
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.Shortage;
 import io.quorate.kv.protocol.Backoff;
 import java.time.Duration;
 import java.util.function.Supplier;

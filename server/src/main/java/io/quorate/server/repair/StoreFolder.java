@@ -1,7 +1,7 @@
 package io.quorate.server.repair;
 
 import io.quorate.api.ConsensusError;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;

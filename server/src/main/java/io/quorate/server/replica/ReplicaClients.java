@@ -1,7 +1,7 @@
 package io.quorate.server.replica;
 
 import io.quorate.api.ReadMode;
-import io.quorate.api.session.ClusterCheck;
+import io.quorate.support.session.ClusterCheck;
 import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.history.HistoryGate;

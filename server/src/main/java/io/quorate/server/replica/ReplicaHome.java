@@ -1,6 +1,6 @@
 package io.quorate.server.replica;
 
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.meter.Durations;
 import io.quorate.runtime.generation.StoredGroup;

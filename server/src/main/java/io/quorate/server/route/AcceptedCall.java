@@ -3,7 +3,7 @@ package io.quorate.server.route;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.BufferLimit;

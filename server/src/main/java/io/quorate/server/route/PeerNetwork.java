@@ -6,7 +6,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.peer.PeerDirectory;

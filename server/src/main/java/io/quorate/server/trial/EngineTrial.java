@@ -6,7 +6,7 @@ import io.quorate.api.EngineLimits;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.StateMachine;

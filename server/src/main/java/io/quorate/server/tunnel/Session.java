@@ -1,6 +1,6 @@
 package io.quorate.server.tunnel;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.NodeId;
 import io.quorate.server.tunnel.v1.Batch;
 import io.quorate.server.tunnel.v1.Frame;

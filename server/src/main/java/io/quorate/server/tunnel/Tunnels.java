@@ -2,7 +2,7 @@ package io.quorate.server.tunnel;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.kv.KvErrorCode;

@@ -1,6 +1,6 @@
 package io.quorate.server.users;
 
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;

@@ -4,7 +4,7 @@ import io.quorate.admin.access.AdminAccess;
 import io.quorate.admin.access.Users;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.api.ClusterId;
-import io.quorate.api.session.ClusterCheck;
+import io.quorate.support.session.ClusterCheck;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.AuditLog;

@@ -10,7 +10,7 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedStateMachine;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.backup.archive.Identities;
 import io.quorate.process.UnusedPorts;
 import io.quorate.runtime.group.Group;

@@ -11,7 +11,6 @@ import io.quorate.kv.KvOperation;
 import io.quorate.kv.state.KvStateMachine;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.digest.DigestedStateMachine;
-import io.quorate.runtime.digest.IntervalDigests;
 import io.quorate.server.kv.FakeKvStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

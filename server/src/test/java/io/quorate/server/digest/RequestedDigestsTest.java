@@ -1,4 +1,4 @@
-package io.quorate.runtime.digest;
+package io.quorate.server.digest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,15 +1,16 @@
-package io.quorate.runtime.forward;
+package io.quorate.server.forward;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.Burst;
+import io.quorate.runtime.forward.ForwardLink;
+import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.peer.HandDelivered;
 import io.quorate.runtime.peer.PeerCalls;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.protocol.KvCaller;

@@ -2,7 +2,7 @@ package io.quorate.server.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.server.thread.ManualScheduler;
 import java.util.ArrayList;
 import java.util.List;

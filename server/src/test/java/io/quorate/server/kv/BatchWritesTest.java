@@ -3,7 +3,7 @@ package io.quorate.server.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;

@@ -2,7 +2,7 @@ package io.quorate.server.namespace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

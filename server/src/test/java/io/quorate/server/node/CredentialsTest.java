@@ -7,7 +7,7 @@ import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.UsersText;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.HostPort;
-import io.quorate.api.PemFiles;
+import io.quorate.support.tls.PemFiles;
 import io.quorate.kv.health.Concern;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvMethod;

@@ -8,7 +8,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.program.Programs;
 import io.quorate.server.peer.v1.NodeInfo;

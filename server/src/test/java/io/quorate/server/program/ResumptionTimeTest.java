@@ -3,7 +3,7 @@ package io.quorate.server.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
-import io.quorate.api.session.ClockReadings;
+import io.quorate.support.session.ClockReadings;
 import io.quorate.server.thread.ManualScheduler;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

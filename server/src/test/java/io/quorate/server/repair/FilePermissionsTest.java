@@ -2,7 +2,7 @@ package io.quorate.server.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.support.DirectoryLock;
+import io.quorate.support.DirectoryLock;
 import io.quorate.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.AccessMode;

@@ -11,7 +11,7 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import io.quorate.api.Settings;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;

@@ -2,7 +2,7 @@ package io.quorate.server.tunnel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.server.tunnel.TestNetwork.End;

@@ -1,5 +1,8 @@
 package io.quorate.api;
 
+import io.quorate.support.tls.TlsFile;
+import io.quorate.support.QuorumRule;
+import io.quorate.support.tls.Der;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
 import io.quorate.fuzz.Scratch;

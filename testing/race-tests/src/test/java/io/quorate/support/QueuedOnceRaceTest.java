@@ -1,4 +1,4 @@
-package io.quorate.api.support;
+package io.quorate.support;
 
 import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;

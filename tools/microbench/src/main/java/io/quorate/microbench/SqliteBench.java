@@ -2,7 +2,7 @@ package io.quorate.microbench;
 
 import io.quorate.api.Codec;
 import io.quorate.api.TransactionalStateMachine;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.store.sqlite.SqliteStore;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Codec;
 import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.TransactionalStore;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.store.rocksdb.KeyValues;
 import io.quorate.store.rocksdb.RocksStore;
 import io.quorate.store.sqlite.Migrations;

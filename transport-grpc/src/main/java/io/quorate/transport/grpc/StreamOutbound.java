@@ -4,7 +4,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
-import io.quorate.api.support.QueuedOnce;
+import io.quorate.support.QueuedOnce;
 import io.quorate.transport.net.Link;
 import io.quorate.transport.net.Outbound;
 import io.quorate.transport.net.OutboundState;

@@ -11,7 +11,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.quorate.api.CertificateIdentity;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.support.TlsVersions;
+import io.quorate.support.tls.TlsVersions;
 import io.quorate.transport.net.TlsFiles;
 import io.quorate.transport.net.TlsMaterial;
 import io.quorate.transport.net.TlsReload;

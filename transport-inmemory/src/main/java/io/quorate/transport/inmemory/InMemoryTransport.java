@@ -12,7 +12,7 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportLimits;
-import io.quorate.api.support.TransferBudget;
+import io.quorate.api.internal.TransferBudget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.quorate.backup.s3;
 
-import io.quorate.api.PemFiles;
-import io.quorate.api.support.ThreadSet;
+import io.quorate.support.tls.PemFiles;
+import io.quorate.support.ThreadSet;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.quorate.api.PemFiles;
+import io.quorate.support.tls.PemFiles;
 import io.quorate.backup.store.ObjectStore;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.quorate.admin.access;
 
-import io.quorate.api.SavedText;
-import io.quorate.api.support.Reloadable;
+import io.quorate.support.SavedText;
+import io.quorate.support.Reloadable;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

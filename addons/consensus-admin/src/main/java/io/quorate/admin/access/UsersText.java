@@ -1,7 +1,7 @@
 package io.quorate.admin.access;
 
 import io.quorate.admin.wire.Role;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;

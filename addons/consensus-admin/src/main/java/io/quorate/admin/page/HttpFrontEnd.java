@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.quorate.admin.access.Caller;
 import io.quorate.api.HostPort;
-import io.quorate.api.support.ThreadSet;
+import io.quorate.support.ThreadSet;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@ package io.quorate.admin.page;
 
 import io.quorate.admin.access.Guard;
 import io.quorate.admin.wire.Role;
-import io.quorate.api.support.TimedJoin;
+import io.quorate.support.TimedJoin;
 import io.quorate.kv.health.NodeHealth;
 import io.quorate.kv.v1.StatusReply;
 import java.time.Duration;

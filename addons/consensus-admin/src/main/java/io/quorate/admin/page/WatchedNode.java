@@ -2,7 +2,7 @@ package io.quorate.admin.page;
 
 import com.google.common.collect.EvictingQueue;
 import io.quorate.admin.status.RecentHistory;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.v1.Past;
 import io.quorate.kv.v1.PastEvent;
 import io.quorate.kv.v1.PastSecond;

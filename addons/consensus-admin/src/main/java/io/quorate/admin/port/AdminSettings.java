@@ -1,7 +1,7 @@
 package io.quorate.admin.port;
 
 import io.quorate.admin.access.AdminAccess;
-import io.quorate.api.AdminPortProvider;
+import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;

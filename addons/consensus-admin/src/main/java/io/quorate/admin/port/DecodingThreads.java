@@ -1,10 +1,10 @@
 package io.quorate.admin.port;
 
 import com.sun.management.ThreadMXBean;
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.support.QueuedOnce;
-import io.quorate.api.support.ThreadSet;
+import io.quorate.support.QueuedOnce;
+import io.quorate.support.ThreadSet;
 import io.quorate.runtime.caller.Decoding;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

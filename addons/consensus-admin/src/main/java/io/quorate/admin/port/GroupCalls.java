@@ -16,7 +16,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import io.quorate.group.v1.AcknowledgeReply;
 import io.quorate.group.v1.AcknowledgeRequest;
 import io.quorate.group.v1.CloseSessionReply;

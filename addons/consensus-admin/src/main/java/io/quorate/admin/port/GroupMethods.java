@@ -11,7 +11,7 @@ import io.grpc.Status;
 import io.quorate.admin.wire.GroupMessages;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,14 +1,14 @@
 package io.quorate.admin.port;
 
 import io.grpc.StatusOr;
-import io.quorate.api.AdminPortProvider;
+import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
-import io.quorate.api.library.Library;
-import io.quorate.api.library.LibraryCheck;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.library.Library;
+import io.quorate.support.library.LibraryCheck;
+import io.quorate.support.OpenParts;
 import io.quorate.kv.v1.StatusRequest;
 import java.util.List;
 import java.util.function.Function;

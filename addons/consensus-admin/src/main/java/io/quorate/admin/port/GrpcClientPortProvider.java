@@ -1,6 +1,6 @@
 package io.quorate.admin.port;
 
-import io.quorate.api.AdminPortProvider;
+import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import java.util.List;

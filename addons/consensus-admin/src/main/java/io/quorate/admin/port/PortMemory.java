@@ -6,7 +6,7 @@ import io.grpc.ServerStreamTracer;
 import io.grpc.ServerTransportFilter;
 import io.grpc.Status;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Objects;

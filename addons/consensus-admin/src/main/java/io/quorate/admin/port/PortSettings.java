@@ -2,7 +2,7 @@ package io.quorate.admin.port;
 
 import io.quorate.admin.access.TokenText;
 import io.quorate.admin.wire.TlsFiles;
-import io.quorate.api.AdminPortProvider;
+import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.HostPort;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;

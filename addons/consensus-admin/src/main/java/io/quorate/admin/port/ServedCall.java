@@ -15,7 +15,7 @@ import io.quorate.admin.wire.GroupMessages;
 import io.quorate.admin.wire.Headers;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.EncodedResult;
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import io.quorate.group.v1.Answer;
 import io.quorate.group.v1.Failure;
 import io.quorate.runtime.caller.Asker;

@@ -5,7 +5,7 @@ import io.quorate.admin.wire.ErrorCode;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.v1.ErrorDetail;
 import java.util.Map;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package io.quorate.admin.service;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.support.ThreadSet;
+import io.quorate.support.ThreadSet;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import io.quorate.api.Settings;
 import io.quorate.kv.health.ClusterVerdict.State;
 import io.quorate.kv.v1.ClusterHealthReply;

@@ -3,7 +3,7 @@ package io.quorate.admin.status;
 import io.quorate.api.HistoryStatus;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
-import io.quorate.api.support.ThreadSet;
+import io.quorate.support.ThreadSet;
 import io.quorate.kv.v1.StatusReply;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.group.v1.Failure;
 import io.quorate.group.v1.MemberAddress;
 import io.quorate.group.v1.MembersReply;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.admin.access.AdminAccess;
 import io.quorate.admin.access.TokenText;
-import io.quorate.api.AdminPortProvider;
+import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.HostPort;
 import io.quorate.api.Member;
@@ -14,7 +14,7 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.Settings;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.process.UnusedPorts;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package io.quorate.backup.schedule;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.archive.LoggedCommand;
 import java.io.IOException;

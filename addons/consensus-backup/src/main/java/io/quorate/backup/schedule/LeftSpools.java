@@ -3,7 +3,7 @@ package io.quorate.backup.schedule;
 import io.quorate.api.BackupStatus;
 import io.quorate.api.Bytes;
 import io.quorate.api.Concern;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.store.ObjectStore;
 import io.quorate.runtime.backup.BackupReporter;

@@ -1,7 +1,7 @@
 package io.quorate.backup.schedule;
 
 import io.quorate.api.NodeId;
-import io.quorate.api.support.ThreadSet;
+import io.quorate.support.ThreadSet;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

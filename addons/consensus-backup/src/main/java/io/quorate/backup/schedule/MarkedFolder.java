@@ -1,6 +1,6 @@
 package io.quorate.backup.schedule;
 
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.store.FolderStore;
 import io.quorate.backup.store.ObjectStore;

@@ -1,6 +1,6 @@
 package io.quorate.backup.schedule;
 
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.backup.archive.ArchiveId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.quorate.backup.schedule;
 
-import io.quorate.api.support.RateLimit;
+import io.quorate.api.internal.RateLimit;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.management.ManagementFactory;

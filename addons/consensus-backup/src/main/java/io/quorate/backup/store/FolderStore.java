@@ -1,7 +1,7 @@
 package io.quorate.backup.store;
 
-import io.quorate.api.support.DurableFiles;
-import io.quorate.api.support.PrivateFiles;
+import io.quorate.api.internal.DurableFiles;
+import io.quorate.api.internal.PrivateFiles;
 import io.quorate.runtime.storage.FreeSpace;
 import java.io.EOFException;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.quorate.backup.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.ArchiveId;
 import io.quorate.backup.archive.LogName;

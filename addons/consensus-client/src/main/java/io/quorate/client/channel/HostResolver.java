@@ -8,7 +8,7 @@ import io.grpc.NameResolverRegistry;
 import io.grpc.ProxiedSocketAddress;
 import io.grpc.StatusOr;
 import io.quorate.api.HostPort;
-import io.quorate.api.support.HostLookups;
+import io.quorate.support.net.HostLookups;
 import io.quorate.calls.Endpoints;
 import java.io.IOException;
 import java.net.InetSocketAddress;

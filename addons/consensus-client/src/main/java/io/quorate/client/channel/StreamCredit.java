@@ -1,6 +1,6 @@
 package io.quorate.client.channel;
 
-import io.quorate.api.support.RecentSum;
+import io.quorate.api.internal.RecentSum;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 

@@ -1,7 +1,7 @@
 package io.quorate.client.group;
 
 import com.google.protobuf.Message;
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import io.quorate.group.v1.FeedReply;
 import io.quorate.group.v1.FeedRequest;
 import java.util.concurrent.CompletableFuture;

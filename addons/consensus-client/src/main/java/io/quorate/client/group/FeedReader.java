@@ -2,7 +2,7 @@ package io.quorate.client.group;
 
 import io.quorate.api.FeedPlace;
 import io.quorate.api.PlaceGoneException;
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import io.quorate.calls.Failure;
 import io.quorate.calls.Resumption;
 import io.quorate.calls.Retries;

@@ -1,6 +1,6 @@
 package io.quorate.client.group;
 
-import io.quorate.api.support.ResultWindow;
+import io.quorate.support.ResultWindow;
 
 /**
  * How many attempts a {@link Pipeline} may have in flight. After an overload it begins with as many

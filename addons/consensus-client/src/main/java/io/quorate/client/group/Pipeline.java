@@ -2,9 +2,9 @@ package io.quorate.client.group;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.session.CallerFailure;
-import io.quorate.api.support.FutureFailure;
-import io.quorate.api.support.ResultWindow;
+import io.quorate.support.session.CallerFailure;
+import io.quorate.api.internal.FutureFailure;
+import io.quorate.support.ResultWindow;
 import io.quorate.calls.Failure;
 import io.quorate.group.v1.SubmitReply;
 import java.util.ArrayDeque;

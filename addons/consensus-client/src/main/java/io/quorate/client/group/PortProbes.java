@@ -1,6 +1,6 @@
 package io.quorate.client.group;
 
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import io.quorate.calls.ClusterChoice;
 import io.quorate.calls.Failure;
 import io.quorate.calls.Routes;

@@ -9,7 +9,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.quorate.admin.wire.BatchCodec;
 import io.quorate.admin.wire.GroupMessages;
-import io.quorate.api.support.QueuedOnce;
+import io.quorate.support.QueuedOnce;
 import io.quorate.client.group.NoAnswer;
 import io.quorate.client.group.PortMethod;
 import io.quorate.group.v1.Answer;

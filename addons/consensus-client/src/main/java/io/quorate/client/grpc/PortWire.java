@@ -8,7 +8,7 @@ import io.grpc.Status;
 import io.grpc.protobuf.ProtoUtils;
 import io.quorate.admin.wire.GroupMessages;
 import io.quorate.admin.wire.Headers;
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import io.quorate.client.channel.BytesMarshaller;
 import io.quorate.client.channel.Channels;
 import io.quorate.client.group.NoAnswer;

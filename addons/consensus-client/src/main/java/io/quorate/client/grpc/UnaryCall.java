@@ -5,7 +5,7 @@ import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import io.quorate.client.channel.SentTracer;
 import io.quorate.client.group.NoAnswer;
 import java.util.Optional;

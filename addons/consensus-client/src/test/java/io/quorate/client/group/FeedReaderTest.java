@@ -7,7 +7,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.PlaceGoneException;
 import io.quorate.api.Position;
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import io.quorate.calls.ClusterChoice;
 import io.quorate.calls.Nodes;
 import io.quorate.calls.Routes;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.StateSnapshot;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.kv.KvEntry;
 import io.quorate.testing.soak.Seeded;
 import io.quorate.testing.soak.Seeds;

@@ -2,8 +2,8 @@ package io.quorate.store.sqlite;
 
 import io.quorate.api.FileSnapshot;
 import io.quorate.api.Progress;
-import io.quorate.api.support.DurableFiles;
-import io.quorate.api.support.PrivateFiles;
+import io.quorate.api.internal.DurableFiles;
+import io.quorate.api.internal.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

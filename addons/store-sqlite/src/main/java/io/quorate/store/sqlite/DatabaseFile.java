@@ -2,9 +2,9 @@ package io.quorate.store.sqlite;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.quorate.api.support.DirectoryLock;
-import io.quorate.api.support.DurableFiles;
-import io.quorate.api.support.PrivateFiles;
+import io.quorate.support.DirectoryLock;
+import io.quorate.api.internal.DurableFiles;
+import io.quorate.api.internal.PrivateFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.DirectoryStream;

@@ -1,6 +1,6 @@
 package io.quorate.store.sqlite;
 
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.Shortage;
 import java.io.File;
 import java.io.IOException;
 import java.sql.Connection;

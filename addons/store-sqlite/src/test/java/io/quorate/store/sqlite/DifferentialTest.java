@@ -3,7 +3,7 @@ package io.quorate.store.sqlite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.testing.soak.Seeded;
 import io.quorate.testing.soak.Seeds;
 import java.io.ByteArrayOutputStream;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.TransactionalStore.UncertainFailure;
-import io.quorate.api.support.DurableFiles;
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.DurableFiles;
+import io.quorate.api.internal.Shortage;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.quorate.kv.client;
 
 import com.google.protobuf.Message;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.calls.OnUnknownOutcome;
 import io.quorate.calls.RetryingCall;
 import io.quorate.kv.OutcomeUnknownException;

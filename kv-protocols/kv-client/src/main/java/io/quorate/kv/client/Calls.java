@@ -2,7 +2,7 @@ package io.quorate.kv.client;
 
 import com.google.protobuf.Message;
 import io.quorate.api.HostPort;
-import io.quorate.api.support.HostLookups;
+import io.quorate.support.net.HostLookups;
 import io.quorate.calls.Client;
 import io.quorate.calls.ClusterChoice;
 import io.quorate.calls.Nodes;

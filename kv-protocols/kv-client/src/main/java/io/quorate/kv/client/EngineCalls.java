@@ -3,7 +3,7 @@ package io.quorate.kv.client;
 import io.quorate.admin.v1.ChangeEngineRequest;
 import io.quorate.admin.v1.MembersReply;
 import io.quorate.admin.v1.MembersRequest;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.protocol.KvMethod;

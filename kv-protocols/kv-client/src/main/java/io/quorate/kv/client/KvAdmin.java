@@ -19,7 +19,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.OutcomeUnknownException;
 import io.quorate.kv.protocol.KvMethod;

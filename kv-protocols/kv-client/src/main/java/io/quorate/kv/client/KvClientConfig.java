@@ -1,6 +1,6 @@
 package io.quorate.kv.client;
 
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import io.quorate.calls.ClusterChoice;
 import io.quorate.calls.Endpoints;
 import io.quorate.kv.protocol.KvProtocol;

@@ -2,7 +2,7 @@ package io.quorate.kv.client;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ReadMode;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.KvOperation;
 import io.quorate.kv.KvStatistics;
 import io.quorate.kv.ProgramCall;

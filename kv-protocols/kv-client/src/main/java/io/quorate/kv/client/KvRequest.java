@@ -1,7 +1,7 @@
 package io.quorate.kv.client;
 
 import com.google.protobuf.Message;
-import io.quorate.api.session.ClusterIdentity;
+import io.quorate.support.session.ClusterIdentity;
 import io.quorate.calls.Failure;
 import io.quorate.calls.Request;
 import io.quorate.calls.Retries;

@@ -1,7 +1,7 @@
 package io.quorate.kv.client;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.calls.SequenceNumbers;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvErrorCode;

@@ -3,7 +3,7 @@ package io.quorate.kv.client;
 import static io.quorate.kv.client.Requests.freshness;
 
 import io.quorate.api.ReadMode;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.calls.Refusals;
 import io.quorate.kv.KvEntry;
 import io.quorate.kv.KvErrorCode;

@@ -1,6 +1,6 @@
 package io.quorate.kv.client;
 
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.protocol.Backoff;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;

@@ -19,7 +19,7 @@ import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.netty.channel.EventLoop;
 import io.quorate.admin.wire.TlsContent;
-import io.quorate.api.support.HostLookups;
+import io.quorate.support.net.HostLookups;
 import io.quorate.client.channel.Channels;
 import io.quorate.client.channel.SentTracer;
 import io.quorate.kv.protocol.Callbacks;

@@ -2,9 +2,9 @@ package io.quorate.kv.grpc;
 
 import io.grpc.NameResolver;
 import io.grpc.netty.GrpcSslContexts;
-import io.quorate.api.library.Library;
-import io.quorate.api.library.LibraryCheck;
-import io.quorate.api.support.HostLookups;
+import io.quorate.support.library.Library;
+import io.quorate.support.library.LibraryCheck;
+import io.quorate.support.net.HostLookups;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFrontEnd;

@@ -9,7 +9,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.netty.util.concurrent.EventExecutor;
 import io.quorate.admin.wire.BatchCodec;
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.ClientBudget;

@@ -19,7 +19,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AsciiString;
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.kv.protocol.FrontEndContext;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

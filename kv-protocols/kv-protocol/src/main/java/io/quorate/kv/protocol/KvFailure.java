@@ -1,6 +1,6 @@
 package io.quorate.kv.protocol;
 
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.v1.ErrorDetail;
 

@@ -26,7 +26,7 @@ import java.util.Optional;
  *   <li><b>Authorization.</b> Get the service for each call from {@link KvAdmission}. A front end
  *       with its own commands checks them with {@link KvNode#refusal}, which knows roles, and
  *       refuses users who have rights only for some keys.
- *   <li><b>Batching.</b> Handle the requests of one read in an {@link io.quorate.api.Burst}, so
+ *   <li><b>Batching.</b> Handle the requests of one read in an {@link io.quorate.support.Burst}, so
  *       that the node proposes their writes together. Put replies in a {@link ReplyQueue}, so that
  *       they share a flush.
  *   <li><b>Programs.</b> The package {@code batch} paces and retries the calls of a program.

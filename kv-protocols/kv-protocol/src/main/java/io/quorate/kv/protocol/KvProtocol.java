@@ -2,7 +2,7 @@ package io.quorate.kv.protocol;
 
 import io.quorate.api.HostPort;
 import io.quorate.api.Providers;
-import io.quorate.api.support.HostLookups;
+import io.quorate.support.net.HostLookups;
 import io.quorate.calls.Endpoints;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.quorate.kv.protocol;
 
-import io.quorate.api.SavedText;
-import io.quorate.api.support.TypedText;
+import io.quorate.support.SavedText;
+import io.quorate.api.internal.TypedText;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.quorate.kv.protocol;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;

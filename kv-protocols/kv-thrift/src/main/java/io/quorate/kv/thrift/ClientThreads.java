@@ -3,7 +3,7 @@ package io.quorate.kv.thrift;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.quorate.api.support.HostLookups;
+import io.quorate.support.net.HostLookups;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;

@@ -1,8 +1,8 @@
 package io.quorate.kv.thrift;
 
-import io.quorate.api.library.Library;
-import io.quorate.api.library.LibraryCheck;
-import io.quorate.api.support.HostLookups;
+import io.quorate.support.library.Library;
+import io.quorate.support.library.LibraryCheck;
+import io.quorate.support.net.HostLookups;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFrontEnd;

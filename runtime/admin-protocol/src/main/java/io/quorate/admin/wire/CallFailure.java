@@ -1,7 +1,7 @@
 package io.quorate.admin.wire;
 
-import io.quorate.api.session.ClusterCheck;
-import io.quorate.api.session.ClusterIdentity;
+import io.quorate.support.session.ClusterCheck;
+import io.quorate.support.session.ClusterIdentity;
 import io.quorate.kv.v1.ErrorDetail;
 
 /** The error with which a node answers a call. */

@@ -1,8 +1,8 @@
 package io.quorate.admin.wire;
 
 import io.quorate.api.CertificateValidity;
-import io.quorate.api.PemFiles;
-import io.quorate.api.support.TlsKeys;
+import io.quorate.support.tls.PemFiles;
+import io.quorate.support.tls.TlsKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -1,8 +1,8 @@
 package io.quorate.admin.wire;
 
 import io.quorate.api.CertificateValidity;
-import io.quorate.api.support.Reloadable;
-import io.quorate.api.support.TlsVersions;
+import io.quorate.support.Reloadable;
+import io.quorate.support.tls.TlsVersions;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.quorate.kv.health;
 
 import io.quorate.api.NodeId;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import io.quorate.kv.health.ClusterVerdict.State;
 import io.quorate.kv.health.NodeVerdict.Condition;
 import io.quorate.kv.v1.MemberStatus;

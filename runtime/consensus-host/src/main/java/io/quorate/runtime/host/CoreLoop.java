@@ -13,7 +13,7 @@ import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.OperationProgress;
 import io.quorate.api.ReplicaLog;
-import io.quorate.api.support.ApplyCost;
+import io.quorate.support.ApplyCost;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.ProtocolCore;

@@ -5,7 +5,7 @@ import io.quorate.api.Channel;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import io.quorate.api.ReadMode;
 import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.ProtocolCore;

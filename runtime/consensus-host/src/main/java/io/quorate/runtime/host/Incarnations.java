@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Storage;
 import io.quorate.runtime.host.link.Boot;
 import io.quorate.runtime.host.link.HostMessages;

@@ -1,6 +1,6 @@
 package io.quorate.runtime.host;
 
-import io.quorate.api.support.ThreadSet;
+import io.quorate.support.ThreadSet;
 import io.quorate.runtime.host.thread.CoarseTimer;
 import io.quorate.runtime.host.thread.PassQueue;
 import io.quorate.runtime.host.thread.SerialLane;

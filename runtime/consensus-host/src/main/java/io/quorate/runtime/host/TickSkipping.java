@@ -2,7 +2,7 @@ package io.quorate.runtime.host;
 
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import io.quorate.api.ReadMode;
 import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.Input;

@@ -10,7 +10,7 @@
  *
  * <ul>
  *   <li>Threads: {@link Lanes} are a replica's executors, from {@code ThreadLanes} or from a node's
- *       {@code LanePools}. {@link CallbackThreads} runs an application's queries, callbacks and
+ *       {@code LanePools}. {@code CallbackThreads} runs an application's queries, callbacks and
  *       {@link Listeners}. {@link AnswerRoom} bounds the remote queries that run at once.
  *   <li>Detecting a wiped or restored disk: {@code BootHandshake}, {@link NodeHandshake}, {@code
  *       KnownBoots}.

@@ -2,7 +2,7 @@ package io.quorate.runtime.support;
 
 import io.quorate.api.Concern;
 import io.quorate.api.NodeId;
-import io.quorate.api.support.PrivateFiles;
+import io.quorate.api.internal.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
-import io.quorate.api.support.RateLimit;
+import io.quorate.api.internal.RateLimit;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.function.LongSupplier;

@@ -1,7 +1,7 @@
 package io.quorate.runtime.transfer;
 
 import io.quorate.api.NodeId;
-import io.quorate.api.support.FastestAnswers;
+import io.quorate.api.internal.FastestAnswers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

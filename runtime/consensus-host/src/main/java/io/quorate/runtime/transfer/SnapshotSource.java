@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
-import io.quorate.api.support.TransferBudget;
+import io.quorate.api.internal.TransferBudget;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

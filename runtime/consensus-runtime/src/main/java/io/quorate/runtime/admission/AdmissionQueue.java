@@ -1,10 +1,10 @@
 package io.quorate.runtime.admission;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineLimits;
-import io.quorate.api.support.OverloadDetector;
+import io.quorate.api.internal.OverloadDetector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package io.quorate.runtime.admission;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineLimits;
-import io.quorate.api.support.OverloadDetector;
+import io.quorate.api.internal.OverloadDetector;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.host.MemoryBudget;
 import org.jspecify.annotations.Nullable;

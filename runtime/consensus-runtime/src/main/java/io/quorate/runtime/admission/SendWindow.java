@@ -1,9 +1,9 @@
 package io.quorate.runtime.admission;
 
 import io.quorate.api.ConsensusEngine;
-import io.quorate.api.support.ApplyCost;
-import io.quorate.api.support.RateWindow;
-import io.quorate.api.support.ResultWindow;
+import io.quorate.support.ApplyCost;
+import io.quorate.support.RateWindow;
+import io.quorate.support.ResultWindow;
 import java.time.Duration;
 
 /**

@@ -1,5 +1,6 @@
-package io.quorate.api;
+package io.quorate.runtime.application;
 
+import io.quorate.api.StateMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;

@@ -1,4 +1,4 @@
-package io.quorate.api;
+package io.quorate.runtime.application;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,6 @@
-package io.quorate.runtime.host;
+package io.quorate.runtime.application;
 
-import io.quorate.api.ApplicationCode;
-import io.quorate.api.Callbacks;
+import io.quorate.runtime.host.MemoryBudget;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineListener;
 import io.quorate.runtime.host.thread.CallbackLane;

@@ -1,5 +1,9 @@
-package io.quorate.api;
+package io.quorate.runtime.application;
 
+import io.quorate.api.ProposalResult;
+import io.quorate.api.Positioned;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Bytes;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

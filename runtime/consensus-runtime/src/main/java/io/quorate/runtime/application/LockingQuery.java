@@ -1,4 +1,4 @@
-package io.quorate.api;
+package io.quorate.runtime.application;
 
 /** One run of a query, during which the replica applies no command and serves no read. */
 final class LockingQuery {

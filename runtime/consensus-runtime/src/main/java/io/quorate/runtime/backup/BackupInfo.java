@@ -1,6 +1,6 @@
 package io.quorate.runtime.backup;
 
-import io.quorate.api.session.ClusterIdentity;
+import io.quorate.support.session.ClusterIdentity;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;

@@ -2,7 +2,7 @@ package io.quorate.runtime.backup;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.support.ThreadSet;
+import io.quorate.support.ThreadSet;
 import io.quorate.runtime.poll.Standstill;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;

@@ -2,7 +2,7 @@ package io.quorate.runtime.backup;
 
 import io.quorate.api.Progress;
 import io.quorate.api.StateSnapshot;
-import io.quorate.api.support.PrivateFiles;
+import io.quorate.api.internal.PrivateFiles;
 import io.quorate.runtime.storage.SpareSpace;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;

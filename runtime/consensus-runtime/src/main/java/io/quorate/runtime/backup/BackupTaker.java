@@ -8,7 +8,7 @@ import io.quorate.api.OperationProgress;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.StateSnapshot;
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.Shortage;
 import io.quorate.runtime.generation.ChangeStep;
 import io.quorate.runtime.generation.Generations;
 import io.quorate.runtime.generation.ServingLane;

@@ -2,7 +2,7 @@ package io.quorate.runtime.backup;
 
 import io.quorate.api.Checkpoint;
 import io.quorate.api.StateSnapshot;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.runtime.storage.SpareSpace;
 import io.quorate.runtime.support.StateFiles;
 import java.io.BufferedOutputStream;

@@ -1,7 +1,7 @@
 package io.quorate.runtime.backup;
 
-import io.quorate.api.support.DirectoryLock;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.support.DirectoryLock;
+import io.quorate.api.internal.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

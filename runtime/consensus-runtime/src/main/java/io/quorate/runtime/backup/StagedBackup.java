@@ -4,7 +4,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Storage;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.runtime.generation.RestoredGeneration;
 import io.quorate.runtime.history.RestoredFrom;
 import java.io.IOException;

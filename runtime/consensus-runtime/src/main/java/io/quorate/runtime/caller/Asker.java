@@ -1,7 +1,7 @@
 package io.quorate.runtime.caller;
 
 import io.quorate.api.EncodedResult;
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import io.quorate.runtime.host.AnswerRoom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package io.quorate.runtime.database;
 
-import io.quorate.api.ApplicationCode;
+import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.api.Bytes;
 import io.quorate.api.CanonicalState;
 import io.quorate.api.Concern;

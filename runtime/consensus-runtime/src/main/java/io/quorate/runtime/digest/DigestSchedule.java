@@ -1,7 +1,7 @@
 package io.quorate.runtime.digest;
 
 import io.quorate.api.EngineStatus;
-import io.quorate.api.support.DigestInterval;
+import io.quorate.support.DigestInterval;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.platform.Lanes;
 import java.time.Duration;

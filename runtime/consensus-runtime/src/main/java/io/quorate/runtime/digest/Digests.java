@@ -17,7 +17,7 @@ import io.quorate.api.StateComparison.Verdict;
 import io.quorate.api.StateMachine;
 import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.VersionedStateMachine;
-import io.quorate.api.support.SpoolFolder;
+import io.quorate.api.internal.SpoolFolder;
 import io.quorate.runtime.digest.DigestMessages.Answer;
 import io.quorate.runtime.digest.DigestMessages.Report;
 import io.quorate.runtime.digest.DigestMessages.Request;

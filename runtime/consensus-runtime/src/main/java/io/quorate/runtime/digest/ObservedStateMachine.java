@@ -5,7 +5,7 @@ import io.quorate.api.Checkpoint;
 import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
-import io.quorate.api.support.SpoolFolder;
+import io.quorate.api.internal.SpoolFolder;
 import io.quorate.runtime.host.apply.Holding;
 import java.io.FilterInputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.quorate.runtime.digest;
 
-import io.quorate.api.ApplicationCode;
+import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.api.CanonicalState;
 import io.quorate.api.FileSnapshot;
 import io.quorate.api.OperationProgress;
@@ -9,8 +9,8 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.TransactionalStore;
-import io.quorate.api.support.FutureFailure;
-import io.quorate.api.support.SpoolFolder;
+import io.quorate.api.internal.FutureFailure;
+import io.quorate.api.internal.SpoolFolder;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Attempt;
 import java.io.IOException;

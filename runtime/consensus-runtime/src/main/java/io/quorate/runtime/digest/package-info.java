@@ -1,7 +1,7 @@
 /**
  * Digests, by which replicas find out that their states differ. Internal; not part of the API.
  *
- * <p>For an application's group, begin at {@link Digests}; for the server, at {@link
+ * <p>For an application's group, begin at {@link Digests}; for the server, at {@code
  * DivergenceCheck}.
  *
  * <ul>
@@ -9,8 +9,8 @@
  *       and a {@code Round} asks each member's {@code Samples} for its {@code Sample}. {@code
  *       Verdicts} decides what counts as proof, and {@code Findings} keeps the members that differ.
  *       {@code DifferingTables} finds out where.
- *   <li>Comparing at fixed positions: {@link IntervalDigests}, {@code DigestTally}; at a given one:
- *       {@link RequestedDigests}.
+ *   <li>Comparing at fixed positions: {@code IntervalDigests}, {@code DigestTally}; at a given one:
+ *       {@code RequestedDigests}.
  *   <li>Reading a state: {@link DigestedStateMachine} pauses at the {@link DigestPositions}, and
  *       {@code StateReader} takes a {@code Fingerprint}. {@code Rejections} records which commands
  *       were rejected.

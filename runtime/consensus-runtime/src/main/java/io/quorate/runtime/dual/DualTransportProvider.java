@@ -12,7 +12,7 @@ import io.quorate.api.Transport;
 import io.quorate.api.TransportChange;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportProvider;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import io.quorate.api.PlaceGoneException;
 import io.quorate.api.Position;
 import io.quorate.api.ReadResult;
 import io.quorate.api.ReplicaRuntime;
-import io.quorate.api.support.SerialSubscription;
+import io.quorate.support.SerialSubscription;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package io.quorate.runtime.forward;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;

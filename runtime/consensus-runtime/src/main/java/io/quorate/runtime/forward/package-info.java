@@ -1,7 +1,7 @@
 /**
  * How a follower passes work to its leader over the peer transport. Internal.
  *
- * <p>{@link ForwardedCalls} carries the commands that need not belong to a session, such as those
+ * <p>{@code ForwardedCalls} carries the commands that need not belong to a session, such as those
  * of the key-value server.
  */
 @NullMarked

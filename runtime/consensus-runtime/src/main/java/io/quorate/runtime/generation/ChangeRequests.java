@@ -12,7 +12,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ProposalResult;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import io.quorate.runtime.generation.GenerationMachine.Closing;
 import io.quorate.runtime.platform.Lanes;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.quorate.runtime.generation;
 
 import io.quorate.api.NodeId;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;

@@ -7,7 +7,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
-import io.quorate.api.support.TransferBudget;
+import io.quorate.api.internal.TransferBudget;
 import io.quorate.runtime.host.EngineHold;
 import java.util.Collection;
 import java.util.HashSet;

@@ -7,7 +7,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.OpenResults;
 import java.util.concurrent.CompletableFuture;

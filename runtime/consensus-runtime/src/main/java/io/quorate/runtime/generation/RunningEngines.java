@@ -4,7 +4,7 @@ import static io.quorate.runtime.Invariant.check;
 
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.runtime.platform.Lanes;
 import java.io.IOException;
 import java.util.Objects;

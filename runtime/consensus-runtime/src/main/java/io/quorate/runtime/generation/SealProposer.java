@@ -3,7 +3,7 @@ package io.quorate.runtime.generation;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.ProposalResult;
-import io.quorate.api.SavedCounter;
+import io.quorate.support.SavedCounter;
 import io.quorate.runtime.generation.GenerationMachine.Closing;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;

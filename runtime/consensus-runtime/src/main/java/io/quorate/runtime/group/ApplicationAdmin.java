@@ -8,7 +8,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.OperationProgress;
 import io.quorate.api.StateComparison;
-import io.quorate.api.support.ThreadSet;
+import io.quorate.support.ThreadSet;
 import io.quorate.runtime.backup.BackupSaves;
 import io.quorate.runtime.poll.Polls;
 import io.quorate.runtime.verdict.Verdicts;

@@ -1,9 +1,9 @@
 package io.quorate.runtime.group;
 
 import io.quorate.api.SubmitLimits;
-import io.quorate.api.support.DigestInterval;
-import io.quorate.api.support.OpenParts;
-import io.quorate.api.support.SpoolFolder;
+import io.quorate.support.DigestInterval;
+import io.quorate.support.OpenParts;
+import io.quorate.api.internal.SpoolFolder;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.host.thread.CallbackPool;

@@ -11,7 +11,7 @@ import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.StateMachine;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.Generations;

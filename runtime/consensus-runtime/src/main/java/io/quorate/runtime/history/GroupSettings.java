@@ -2,7 +2,7 @@ package io.quorate.runtime.history;
 
 import io.quorate.api.EngineProvider;
 import io.quorate.api.NodeId;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import io.quorate.api.Settings;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.Storage;
 import io.quorate.runtime.history.History.NodeStorage;

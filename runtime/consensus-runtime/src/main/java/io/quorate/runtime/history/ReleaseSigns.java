@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.runtime.support.Fields;
 
 /**

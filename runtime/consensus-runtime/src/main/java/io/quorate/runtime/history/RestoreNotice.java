@@ -4,7 +4,7 @@ import io.quorate.api.Channel;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.platform.Lanes;

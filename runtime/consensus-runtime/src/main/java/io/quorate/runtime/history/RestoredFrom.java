@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Internal: the metadata record with the {@link io.quorate.api.session.ClusterIdentity#origin} of a
+ * Internal: the metadata record with the {@link io.quorate.support.session.ClusterIdentity#origin} of a
  * restored storage, in UTF-8. A storage that joins later has none.
  */
 public final class RestoredFrom {

@@ -1,7 +1,7 @@
 package io.quorate.runtime.housekeeping;
 
 import io.quorate.api.NodeId;
-import io.quorate.api.support.ThreadSet;
+import io.quorate.support.ThreadSet;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.host.PooledLanes;
 import io.quorate.runtime.host.thread.SerialLane;

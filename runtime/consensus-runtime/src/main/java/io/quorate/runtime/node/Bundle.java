@@ -1,7 +1,7 @@
 package io.quorate.runtime.node;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;

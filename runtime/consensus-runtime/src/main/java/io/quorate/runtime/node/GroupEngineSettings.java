@@ -7,7 +7,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import io.quorate.runtime.generation.Engines;
 import java.util.HashMap;
 import java.util.List;

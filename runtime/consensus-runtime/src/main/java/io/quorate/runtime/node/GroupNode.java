@@ -16,7 +16,7 @@ import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportChangeStatus;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.StagedBackup;

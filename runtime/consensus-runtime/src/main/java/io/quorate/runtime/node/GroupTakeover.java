@@ -11,7 +11,7 @@ import io.quorate.api.ReplacementStatus.Failure;
 import io.quorate.api.ReplacementStatus.Reason;
 import io.quorate.api.ReplacementStatus.Step;
 import io.quorate.api.ReplicaRuntime;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.core.CatchUpWatch;
 import io.quorate.runtime.poll.Polls;
 import java.time.Duration;

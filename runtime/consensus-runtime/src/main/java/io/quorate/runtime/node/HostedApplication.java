@@ -1,6 +1,6 @@
 package io.quorate.runtime.node;
 
-import io.quorate.api.Callbacks;
+import io.quorate.runtime.application.Callbacks;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.GroupAdmin;

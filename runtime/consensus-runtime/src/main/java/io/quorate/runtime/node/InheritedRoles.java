@@ -3,7 +3,7 @@ package io.quorate.runtime.node;
 import io.quorate.api.Bytes;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Storage;
 import io.quorate.runtime.support.Fields;
 import java.io.DataInputStream;

@@ -7,7 +7,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.NodeStatus;
 import io.quorate.api.ReplicaRuntime;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Storage;
 import io.quorate.api.Transport;

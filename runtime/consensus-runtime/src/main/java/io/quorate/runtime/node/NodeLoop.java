@@ -1,6 +1,6 @@
 package io.quorate.runtime.node;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Channel;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Election;
@@ -10,7 +10,7 @@ import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.runtime.host.NodeHandshake;
 import io.quorate.runtime.support.OpenResults;
 import io.quorate.runtime.support.PromptListener;

@@ -1,11 +1,11 @@
 package io.quorate.runtime.node;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import java.util.ArrayList;
 import java.util.List;

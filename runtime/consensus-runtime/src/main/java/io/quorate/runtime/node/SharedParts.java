@@ -4,7 +4,7 @@ import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaRuntime;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSchedulerProvider;

@@ -1,7 +1,7 @@
 package io.quorate.runtime.node;
 
 import io.quorate.api.NodeId;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.host.HostedReplica;
 import io.quorate.runtime.host.HostedReplica.Asleep;

@@ -2,7 +2,7 @@ package io.quorate.runtime.poll;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.OpenResults;

@@ -5,7 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
-import io.quorate.api.support.TransferBudget;
+import io.quorate.api.internal.TransferBudget;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.rejoin.RejoinMessages.Chunk;

@@ -1,5 +1,14 @@
-package io.quorate.api;
+package io.quorate.runtime.replica;
 
+import io.quorate.api.Settings;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.ReplicaBuilder;
+import io.quorate.api.Replica;
+import io.quorate.api.Providers;
+import io.quorate.api.Provider;
+import io.quorate.api.NodeId;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.ConsensusError;
 import java.nio.file.Path;
 
 /**

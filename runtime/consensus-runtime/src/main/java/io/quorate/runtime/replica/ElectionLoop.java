@@ -1,8 +1,13 @@
-package io.quorate.api;
+package io.quorate.runtime.replica;
 
+import io.quorate.api.Replica;
+import io.quorate.api.ProposalResult;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.Election;
+import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus.Health;
-import io.quorate.api.support.FutureFailure;
-import io.quorate.api.support.TimedJoin;
+import io.quorate.api.internal.FutureFailure;
+import io.quorate.support.TimedJoin;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

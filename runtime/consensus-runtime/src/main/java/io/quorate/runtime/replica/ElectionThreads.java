@@ -1,6 +1,9 @@
-package io.quorate.api;
+package io.quorate.runtime.replica;
 
-import io.quorate.api.support.ThreadSet;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.Replica;
+import io.quorate.api.NodeId;
+import io.quorate.support.ThreadSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

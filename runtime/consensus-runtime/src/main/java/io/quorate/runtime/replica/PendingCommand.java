@@ -1,7 +1,13 @@
-package io.quorate.api;
+package io.quorate.runtime.replica;
 
-import io.quorate.api.support.FutureFailure;
-import io.quorate.api.support.Recipient;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.Replica;
+import io.quorate.api.Positioned;
+import io.quorate.api.ConsensusError;
+import io.quorate.runtime.application.Callbacks;
+import io.quorate.api.Bytes;
+import io.quorate.api.internal.FutureFailure;
+import io.quorate.support.Recipient;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;

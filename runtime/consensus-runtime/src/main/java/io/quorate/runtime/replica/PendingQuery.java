@@ -1,6 +1,13 @@
-package io.quorate.api;
+package io.quorate.runtime.replica;
 
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.SubmitLimits;
+import io.quorate.api.Replica;
+import io.quorate.api.ReadResult;
+import io.quorate.api.ReadMode;
+import io.quorate.runtime.application.LockingQuery;
+import io.quorate.runtime.application.Callbacks;
+import io.quorate.runtime.application.ApplicationCode;
+import io.quorate.api.internal.FutureFailure;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;

@@ -1,6 +1,12 @@
-package io.quorate.api;
+package io.quorate.runtime.replica;
 
-import io.quorate.api.support.OpenParts;
+import io.quorate.api.Settings;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.Replica;
+import io.quorate.api.Provider;
+import io.quorate.api.NodeId;
+import io.quorate.api.EngineLimits;
+import io.quorate.support.OpenParts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

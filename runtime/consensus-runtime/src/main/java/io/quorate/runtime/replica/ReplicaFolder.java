@@ -8,7 +8,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaRuntime.ReplicaPlan;
 import io.quorate.api.Storage;
 import io.quorate.api.Transport;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.runtime.backup.SetAside;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.rejoin.RejoinHost;

@@ -1,12 +1,12 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.api.Callbacks;
+import io.quorate.runtime.application.Callbacks;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Transport;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.runtime.group.ApplicationGroup;
 import java.util.List;
 import java.util.function.LongConsumer;

@@ -12,7 +12,7 @@ import io.quorate.api.ReplicaRuntime.ReplicaPlan;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSchedulerProvider;
 import io.quorate.runtime.generation.Engines;

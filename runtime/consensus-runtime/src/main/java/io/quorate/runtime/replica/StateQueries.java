@@ -1,5 +1,15 @@
-package io.quorate.api;
+package io.quorate.runtime.replica;
 
+import io.quorate.api.TypedStateMachine;
+import io.quorate.api.TransactionalStateMachine;
+import io.quorate.api.StateMachine;
+import io.quorate.api.StateLock;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.Positioned;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.runtime.application.ApplicationCode;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

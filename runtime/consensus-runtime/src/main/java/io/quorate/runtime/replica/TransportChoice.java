@@ -1,6 +1,16 @@
-package io.quorate.api;
+package io.quorate.runtime.replica;
 
-import io.quorate.api.ProviderChoice.Part;
+import io.quorate.api.TransportProvider;
+import io.quorate.api.TransportChange;
+import io.quorate.api.SettingProblem;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.ReplicaBuilder;
+import io.quorate.api.Providers;
+import io.quorate.api.NodeId;
+import io.quorate.api.Member;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ClusterId;
+import io.quorate.runtime.replica.ProviderChoice.Part;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.quorate.runtime.restore;
 
-import io.quorate.api.support.DirectoryLock;
-import io.quorate.api.support.DurableFiles;
-import io.quorate.api.support.PrivateFiles;
+import io.quorate.support.DirectoryLock;
+import io.quorate.api.internal.DurableFiles;
+import io.quorate.api.internal.PrivateFiles;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.SetAside;
 import io.quorate.runtime.backup.StagedBackup;

@@ -1,8 +1,8 @@
 package io.quorate.runtime.restore;
 
 import io.quorate.api.ReplicaNode;
-import io.quorate.api.support.DurableFiles;
-import io.quorate.api.support.OpenParts;
+import io.quorate.api.internal.DurableFiles;
+import io.quorate.support.OpenParts;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.BackupWriter;

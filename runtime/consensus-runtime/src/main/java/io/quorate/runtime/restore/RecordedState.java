@@ -3,7 +3,7 @@ package io.quorate.runtime.restore;
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
-import io.quorate.api.support.PrivateFiles;
+import io.quorate.api.internal.PrivateFiles;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupSource;
 import io.quorate.runtime.backup.SalvageTarget;

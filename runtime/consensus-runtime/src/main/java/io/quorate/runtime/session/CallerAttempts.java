@@ -1,11 +1,11 @@
 package io.quorate.runtime.session;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.OrderedTasks;

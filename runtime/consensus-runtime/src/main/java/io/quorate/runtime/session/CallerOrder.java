@@ -1,6 +1,6 @@
 package io.quorate.runtime.session;
 
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

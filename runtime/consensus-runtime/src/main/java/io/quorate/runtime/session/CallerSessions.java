@@ -1,7 +1,7 @@
 package io.quorate.runtime.session;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.session.SessionTable;
+import io.quorate.support.session.SessionTable;
 import io.quorate.runtime.Invariant;
 
 /**

@@ -3,7 +3,7 @@ package io.quorate.runtime.session;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import io.quorate.runtime.poll.Polls;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package io.quorate.runtime.session;
 
 import io.quorate.api.NodeId;
-import io.quorate.api.session.SequenceWindow;
-import io.quorate.api.support.ResultWindow;
+import io.quorate.support.session.SequenceWindow;
+import io.quorate.support.ResultWindow;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.admission.SendWindow;
 import io.quorate.runtime.forward.Run;

@@ -1,13 +1,13 @@
 package io.quorate.runtime.session;
 
 import io.quorate.api.AbstractTypedStateMachine;
-import io.quorate.api.ApplicationCode;
+import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.api.Bytes;
 import io.quorate.api.CommandCheck;
 import io.quorate.api.EngineContext;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Fields;

@@ -5,7 +5,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.DurableStateMachine;
 import io.quorate.api.StateMachine;
-import io.quorate.api.session.SessionTable;
+import io.quorate.support.session.SessionTable;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.support.ShortBatch;
 import java.util.ArrayList;

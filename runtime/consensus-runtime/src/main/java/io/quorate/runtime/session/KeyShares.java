@@ -1,6 +1,6 @@
 package io.quorate.runtime.session;
 
-import io.quorate.api.support.RecentSum;
+import io.quorate.api.internal.RecentSum;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.quorate.api.Decision;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TypedStateMachine;
-import io.quorate.api.support.CommandBoundary;
+import io.quorate.api.internal.CommandBoundary;
 import io.quorate.runtime.support.ShortBatch;
 import java.io.IOException;
 import java.io.InputStream;

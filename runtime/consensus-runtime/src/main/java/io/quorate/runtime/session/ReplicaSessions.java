@@ -1,7 +1,7 @@
 package io.quorate.runtime.session;
 
 import io.quorate.api.AbstractTypedStateMachine;
-import io.quorate.api.ApplicationCode;
+import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.api.Bytes;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
@@ -19,14 +19,14 @@ import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.ReplicaRuntime;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportLimits;
-import io.quorate.api.session.ClockReadings;
-import io.quorate.api.support.Recipient;
-import io.quorate.api.support.SpoolFolder;
+import io.quorate.support.session.ClockReadings;
+import io.quorate.support.Recipient;
+import io.quorate.api.internal.SpoolFolder;
 import io.quorate.runtime.admission.AdmissionQueue;
 import io.quorate.runtime.admission.PendingLimit;
 import io.quorate.runtime.admission.SendWindow;

@@ -1,6 +1,6 @@
 package io.quorate.runtime.session;
 
-import io.quorate.api.ApplicationCode;
+import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -10,8 +10,8 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.TransactionalStore;
 import io.quorate.api.VersionedStateMachine;
-import io.quorate.api.support.CommandBoundary;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.CommandBoundary;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.feed.Feed;
 import io.quorate.runtime.host.apply.Holding;

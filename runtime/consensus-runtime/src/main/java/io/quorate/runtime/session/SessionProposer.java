@@ -8,7 +8,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
-import io.quorate.api.support.ApplyCost;
+import io.quorate.support.ApplyCost;
 import io.quorate.runtime.forward.Run;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,7 +3,7 @@ package io.quorate.runtime.session;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.SubmitLimits;
-import io.quorate.api.session.SessionTable;
+import io.quorate.support.session.SessionTable;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;

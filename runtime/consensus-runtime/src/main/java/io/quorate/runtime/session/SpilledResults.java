@@ -1,8 +1,8 @@
 package io.quorate.runtime.session;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.support.Spool;
-import io.quorate.api.support.SpoolFolder;
+import io.quorate.api.internal.Spool;
+import io.quorate.api.internal.SpoolFolder;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.HashMap;

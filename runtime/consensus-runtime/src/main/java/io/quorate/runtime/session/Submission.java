@@ -8,7 +8,7 @@ import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadResult;
 import io.quorate.api.ReplicaRuntime;
-import io.quorate.api.support.Recipient;
+import io.quorate.support.Recipient;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

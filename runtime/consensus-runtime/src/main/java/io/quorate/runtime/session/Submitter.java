@@ -1,9 +1,9 @@
 package io.quorate.runtime.session;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.support.OverloadDetector;
+import io.quorate.api.internal.OverloadDetector;
 import io.quorate.runtime.admission.PendingLimit;
 import io.quorate.runtime.admission.SendWindow;
 import io.quorate.runtime.forward.Run;

@@ -2,7 +2,7 @@ package io.quorate.runtime.start;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.rejoin.Rejoin;

@@ -12,7 +12,7 @@ import io.quorate.api.FailedCommands;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
-import io.quorate.api.support.SpoolFolder;
+import io.quorate.api.internal.SpoolFolder;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.HostedStorage;

@@ -9,7 +9,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.Handshake;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.TransportChange;
 import io.quorate.api.TransportChangeStatus;
 import io.quorate.runtime.host.ManualLanes;

@@ -10,7 +10,7 @@ import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.HistoryStatus.Kind;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Storage;
 import io.quorate.runtime.history.GateRig.Node;
 import io.quorate.runtime.support.Fields;

@@ -1,9 +1,9 @@
 package io.quorate.runtime.history;
 
 import static io.quorate.api.FoundingRule.MAJORITY;
-import static io.quorate.api.ReservedGroups.CALLS;
-import static io.quorate.api.ReservedGroups.HOSTED_NODES;
-import static io.quorate.api.ReservedGroups.SUBMIT;
+import static io.quorate.support.ReservedGroups.CALLS;
+import static io.quorate.support.ReservedGroups.HOSTED_NODES;
+import static io.quorate.support.ReservedGroups.SUBMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;

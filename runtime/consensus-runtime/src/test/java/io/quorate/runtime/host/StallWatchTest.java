@@ -6,7 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineEvent.Kind;
 import io.quorate.api.EngineStatus;
-import io.quorate.api.support.CommandBoundary;
+import io.quorate.api.internal.CommandBoundary;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.host.link.HostMessages;
 import java.util.List;

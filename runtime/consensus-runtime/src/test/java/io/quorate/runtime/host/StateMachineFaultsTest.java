@@ -8,7 +8,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineEvent.Kind;
 import io.quorate.api.EngineStatus.Health;
-import io.quorate.api.support.CommandBoundary;
+import io.quorate.api.internal.CommandBoundary;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.host.link.HostMessages;
 import java.io.IOException;

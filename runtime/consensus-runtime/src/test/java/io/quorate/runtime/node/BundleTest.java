@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;

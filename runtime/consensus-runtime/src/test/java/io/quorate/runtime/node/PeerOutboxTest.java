@@ -2,12 +2,12 @@ package io.quorate.runtime.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;

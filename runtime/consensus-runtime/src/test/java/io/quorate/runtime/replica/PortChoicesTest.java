@@ -1,7 +1,11 @@
-package io.quorate.api;
+package io.quorate.runtime.replica;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.Provider;
+import io.quorate.api.NodeId;
+import io.quorate.api.EngineLimits;
+import io.quorate.api.ConsensusException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,29 @@
-package io.quorate.api;
+package io.quorate.runtime.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.TransportProvider;
+import io.quorate.api.TransportContext;
+import io.quorate.api.Transport;
+import io.quorate.api.StorageProvider;
+import io.quorate.api.StorageContext;
+import io.quorate.api.Storage;
+import io.quorate.api.StateMachine;
+import io.quorate.api.Setting;
+import io.quorate.api.ReplicaBuilder;
+import io.quorate.api.Replica;
+import io.quorate.api.ReadResult;
+import io.quorate.api.ReadMode;
+import io.quorate.api.NodeId;
+import io.quorate.api.Member;
+import io.quorate.api.HostPort;
+import io.quorate.api.EngineStatus;
+import io.quorate.api.EngineProvider;
+import io.quorate.api.EngineContext;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.Capability;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.URL;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import io.quorate.runtime.session.CallerAttempts.Applied;
 import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;

@@ -3,7 +3,7 @@ package io.quorate.runtime.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.session.SessionTable;
+import io.quorate.support.session.SessionTable;
 import org.junit.jupiter.api.Test;
 
 /** One user's sessions do not cost another user its own. */

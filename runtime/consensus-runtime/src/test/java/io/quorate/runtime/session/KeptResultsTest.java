@@ -9,7 +9,7 @@ import io.quorate.api.DurableStateMachine;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TypedStateMachine;
-import io.quorate.api.support.SpoolFolder;
+import io.quorate.api.internal.SpoolFolder;
 import io.quorate.runtime.host.apply.Holding;
 import io.quorate.runtime.session.Outcome.Kind;
 import io.quorate.runtime.support.ShortBatch;

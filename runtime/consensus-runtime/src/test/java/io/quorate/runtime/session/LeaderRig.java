@@ -19,7 +19,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadResult;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Storage;
 import io.quorate.api.SubmitLimits;

@@ -10,7 +10,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
-import io.quorate.api.session.ClockReadings;
+import io.quorate.support.session.ClockReadings;
 import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.support.Fields;

@@ -10,7 +10,7 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.Transport;
-import io.quorate.api.session.ClockReadings;
+import io.quorate.support.session.ClockReadings;
 import io.quorate.runtime.support.Fields;
 import java.lang.reflect.Proxy;
 import java.util.List;

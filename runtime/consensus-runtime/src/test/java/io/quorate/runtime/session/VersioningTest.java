@@ -7,7 +7,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ProposalResult;
-import io.quorate.api.support.Recipient;
+import io.quorate.support.Recipient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

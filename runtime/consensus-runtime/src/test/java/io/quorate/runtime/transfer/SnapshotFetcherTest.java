@@ -12,7 +12,7 @@ import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
-import io.quorate.api.support.TransferBudget;
+import io.quorate.api.internal.TransferBudget;
 import io.quorate.runtime.InvariantViolation;
 import io.quorate.runtime.storage.MemoryStorageProvider;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.TransportLimits;
-import io.quorate.api.support.TransferBudget;
+import io.quorate.api.internal.TransferBudget;
 import io.quorate.runtime.storage.TestDisk;
 import io.quorate.runtime.storage.snapshot.FileSnapshotStore;
 import io.quorate.runtime.storage.snapshot.SnapshotStores;

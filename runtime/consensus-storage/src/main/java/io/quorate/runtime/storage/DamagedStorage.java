@@ -6,7 +6,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.LogFormat;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.StorageContext;
-import io.quorate.api.support.DirectoryLock;
+import io.quorate.support.DirectoryLock;
 import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.platform.DiskFile;
 import io.quorate.runtime.storage.damage.LogRewrite;

@@ -1,8 +1,8 @@
 package io.quorate.runtime.storage;
 
-import io.quorate.api.support.DurableFiles;
-import io.quorate.api.support.PrivateFiles;
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.DurableFiles;
+import io.quorate.api.internal.PrivateFiles;
+import io.quorate.api.internal.Shortage;
 import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.platform.DiskFile;
 import io.quorate.runtime.platform.DiskFullException;

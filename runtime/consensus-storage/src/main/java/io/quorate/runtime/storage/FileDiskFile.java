@@ -1,6 +1,6 @@
 package io.quorate.runtime.storage;
 
-import io.quorate.api.support.PrivateFiles;
+import io.quorate.api.internal.PrivateFiles;
 import io.quorate.runtime.platform.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;

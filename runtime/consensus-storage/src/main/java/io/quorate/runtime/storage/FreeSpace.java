@@ -1,6 +1,6 @@
 package io.quorate.runtime.storage;
 
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.Shortage;
 import io.quorate.runtime.platform.DiskFullException;
 import java.io.File;
 import java.io.IOException;

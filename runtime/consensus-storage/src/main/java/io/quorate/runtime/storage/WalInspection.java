@@ -7,7 +7,7 @@ import io.quorate.api.StorageReport;
 import io.quorate.api.StorageReport.FileReport;
 import io.quorate.api.StorageReport.GroupReport;
 import io.quorate.api.StorageReport.RecordVisitor;
-import io.quorate.api.support.DirectoryLock;
+import io.quorate.support.DirectoryLock;
 import io.quorate.runtime.platform.DiskFile;
 import io.quorate.runtime.storage.file.AtomicFile;
 import io.quorate.runtime.storage.snapshot.FileSnapshotStore;

@@ -8,7 +8,7 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.StorageReport;
-import io.quorate.api.support.DirectoryLock;
+import io.quorate.support.DirectoryLock;
 import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.storage.wal.Redundancy;
 import io.quorate.runtime.storage.wal.WalFormat;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.Shortage;
 import io.quorate.runtime.storage.wal.Manifest;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -12,7 +12,7 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.StorageReport;
-import io.quorate.api.support.DirectoryLock;
+import io.quorate.support.DirectoryLock;
 import io.quorate.runtime.platform.DiskFile;
 import io.quorate.runtime.storage.wal.Manifest;
 import io.quorate.runtime.storage.wal.WalFormat;

@@ -1,4 +1,4 @@
-package io.quorate.api.library;
+package io.quorate.support.library;
 
 import io.quorate.api.Membership;
 import io.quorate.api.SettingProblem;

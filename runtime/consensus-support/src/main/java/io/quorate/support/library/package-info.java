@@ -5,6 +5,6 @@
  * that are older.
  */
 @NullMarked
-package io.quorate.api.library;
+package io.quorate.support.library;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.quorate.api.support;
+package io.quorate.support.net;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

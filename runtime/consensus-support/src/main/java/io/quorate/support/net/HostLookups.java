@@ -1,5 +1,6 @@
-package io.quorate.api.support;
+package io.quorate.support.net;
 
+import io.quorate.support.ThreadSet;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

@@ -1,9 +1,9 @@
-package io.quorate.api.session;
+package io.quorate.support.session;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.FeedPlace;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
-package io.quorate.api.session;
+package io.quorate.support.session;
 
-import io.quorate.api.SavedCounter;
+import io.quorate.support.SavedCounter;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

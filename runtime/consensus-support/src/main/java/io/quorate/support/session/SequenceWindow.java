@@ -1,4 +1,4 @@
-package io.quorate.api.session;
+package io.quorate.support.session;
 
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;

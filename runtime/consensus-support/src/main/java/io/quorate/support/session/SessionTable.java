@@ -1,4 +1,4 @@
-package io.quorate.api.session;
+package io.quorate.support.session;
 
 import io.quorate.api.Bytes;
 import java.nio.ByteBuffer;

@@ -7,6 +7,6 @@
  * caller who means another cluster, and tells it the {@link ClusterIdentity}.
  */
 @NullMarked
-package io.quorate.api.session;
+package io.quorate.support.session;
 
 import org.jspecify.annotations.NullMarked;

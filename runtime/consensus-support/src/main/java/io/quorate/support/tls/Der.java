@@ -1,4 +1,4 @@
-package io.quorate.api;
+package io.quorate.support.tls;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;

@@ -1,4 +1,4 @@
-package io.quorate.api;
+package io.quorate.support.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,10 +1,11 @@
-package io.quorate.api;
+package io.quorate.support.tls;
 
-import static io.quorate.api.Der.BITS;
-import static io.quorate.api.Der.INTEGER;
-import static io.quorate.api.Der.OCTETS;
-import static io.quorate.api.Der.SEQUENCE;
+import static io.quorate.support.tls.Der.BITS;
+import static io.quorate.support.tls.Der.INTEGER;
+import static io.quorate.support.tls.Der.OCTETS;
+import static io.quorate.support.tls.Der.SEQUENCE;
 
+import io.quorate.support.SavedText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;

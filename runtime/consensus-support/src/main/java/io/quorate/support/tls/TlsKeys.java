@@ -1,4 +1,4 @@
-package io.quorate.api.support;
+package io.quorate.support.tls;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;

@@ -1,4 +1,4 @@
-package io.quorate.api.support;
+package io.quorate.support.tls;
 
 /**
  * The versions of TLS that peers, client ports and admin ports accept. Internal.

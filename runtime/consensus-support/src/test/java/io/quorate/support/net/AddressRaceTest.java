@@ -1,9 +1,10 @@
-package io.quorate.api.support;
+package io.quorate.support.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.api.support.AddressRace.Order;
+import io.quorate.support.ThreadSet;
+import io.quorate.support.net.AddressRace.Order;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.net.ConnectException;

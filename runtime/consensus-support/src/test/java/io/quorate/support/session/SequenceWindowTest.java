@@ -1,4 +1,4 @@
-package io.quorate.api.session;
+package io.quorate.support.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.quorate.api;
+package io.quorate.support.tls;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;

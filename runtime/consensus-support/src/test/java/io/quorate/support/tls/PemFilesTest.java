@@ -1,11 +1,12 @@
-package io.quorate.api;
+package io.quorate.support.tls;
 
-import static io.quorate.api.KeyFormsTest.certificate;
-import static io.quorate.api.KeyFormsTest.pair;
-import static io.quorate.api.KeyFormsTest.pem;
+import static io.quorate.support.tls.KeyFormsTest.certificate;
+import static io.quorate.support.tls.KeyFormsTest.pair;
+import static io.quorate.support.tls.KeyFormsTest.pem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.support.SavedText;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

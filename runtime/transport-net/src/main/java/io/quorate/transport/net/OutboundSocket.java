@@ -5,7 +5,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Envelope;
 import io.quorate.api.HostPort;
-import io.quorate.api.support.BlockingSockets;
+import io.quorate.support.net.BlockingSockets;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;

@@ -5,7 +5,7 @@ import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.Handshake;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

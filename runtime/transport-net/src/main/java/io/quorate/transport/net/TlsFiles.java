@@ -4,7 +4,7 @@ import io.quorate.api.CertificateIdentity;
 import io.quorate.api.CertificateValidity;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.api.PemFiles;
+import io.quorate.support.tls.PemFiles;
 import io.quorate.api.SettingProblem;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;

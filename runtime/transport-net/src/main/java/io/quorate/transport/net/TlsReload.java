@@ -5,7 +5,7 @@ import io.quorate.api.CertificateValidity;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.TlsStatus;
-import io.quorate.api.support.Reloadable;
+import io.quorate.support.Reloadable;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.quorate.transport.net;
 
-import io.quorate.api.support.ThreadSet;
+import io.quorate.support.ThreadSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Channel;
 import io.quorate.api.NodeId;
-import io.quorate.api.support.HostLookups;
+import io.quorate.support.net.HostLookups;
 import org.junit.jupiter.api.Test;
 
 class LinkTest {

@@ -1,7 +1,7 @@
-package io.quorate.runtime.placement;
+package io.quorate.server.placement.moves;
 
-import io.quorate.runtime.placement.Layout.Group;
-import io.quorate.runtime.placement.Layout.Node;
+import io.quorate.server.placement.moves.Layout.Group;
+import io.quorate.server.placement.moves.Layout.Node;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.quorate.runtime.placement;
+package io.quorate.server.placement.moves;
 
 import io.quorate.api.NodeId;
 import java.util.ArrayList;

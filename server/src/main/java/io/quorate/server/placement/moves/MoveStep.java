@@ -1,4 +1,4 @@
-package io.quorate.runtime.placement;
+package io.quorate.server.placement.moves;
 
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
@@ -6,8 +6,8 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.runtime.node.NestedNode.Confirmed;
-import io.quorate.runtime.placement.Assignment.Phase;
-import io.quorate.runtime.placement.LocalReplicas.Holding;
+import io.quorate.server.placement.moves.Assignment.Phase;
+import io.quorate.server.placement.moves.LocalReplicas.Holding;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

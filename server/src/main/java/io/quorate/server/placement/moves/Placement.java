@@ -1,8 +1,8 @@
-package io.quorate.runtime.placement;
+package io.quorate.server.placement.moves;
 
 import io.quorate.api.NodeId;
-import io.quorate.runtime.placement.Layout.Group;
-import io.quorate.runtime.placement.Layout.Node;
+import io.quorate.server.placement.moves.Layout.Group;
+import io.quorate.server.placement.moves.Layout.Node;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

@@ -1,14 +1,14 @@
-package io.quorate.runtime.placement;
+package io.quorate.server.placement.moves;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Membership;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.core.CatchUpWatch;
 import io.quorate.runtime.node.NestedNode;
-import io.quorate.runtime.placement.Assignment.Phase;
-import io.quorate.runtime.placement.LocalReplicas.Holding;
+import io.quorate.server.placement.moves.Assignment.Phase;
+import io.quorate.server.placement.moves.LocalReplicas.Holding;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -1,4 +1,4 @@
-package io.quorate.runtime.placement;
+package io.quorate.server.placement.moves;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

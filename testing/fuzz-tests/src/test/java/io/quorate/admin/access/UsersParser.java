@@ -1,7 +1,7 @@
 package io.quorate.admin.access;
 
 import io.quorate.admin.wire.Role;
-import io.quorate.api.SavedText;
+import io.quorate.support.SavedText;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
 import java.nio.charset.CharacterCodingException;

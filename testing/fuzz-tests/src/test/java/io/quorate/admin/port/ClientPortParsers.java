@@ -18,7 +18,7 @@ import io.quorate.api.Position;
 import io.quorate.api.Replica;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedStateMachine;
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
 import io.quorate.group.v1.Answer;

@@ -9,7 +9,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
 import io.quorate.runtime.support.Fields;

@@ -6,7 +6,7 @@ import static io.quorate.fuzz.Samples.VALUE;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
-import io.quorate.api.session.SessionTable;
+import io.quorate.support.session.SessionTable;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
 import io.quorate.fuzz.Samples;

@@ -9,7 +9,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.fuzz.DirectTransport;
 import io.quorate.fuzz.EmptyService;

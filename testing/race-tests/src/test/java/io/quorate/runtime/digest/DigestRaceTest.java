@@ -4,13 +4,14 @@ import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
+import io.quorate.server.digest.IntervalDigests;
 import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.Echo;
 import io.quorate.api.OperationProgress;
 import io.quorate.api.Progress;
 import io.quorate.api.StateMachine;
-import io.quorate.api.support.SpoolFolder;
+import io.quorate.api.internal.SpoolFolder;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.races.TaskQueue;

@@ -10,7 +10,7 @@ import io.quorate.api.Decision;
 import io.quorate.api.Echo;
 import io.quorate.api.FeedEvent;
 import io.quorate.api.FeedPlace;
-import io.quorate.api.support.SerialSubscription;
+import io.quorate.support.SerialSubscription;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.races.TaskQueue;

@@ -4,11 +4,11 @@ import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.QueuedNetwork;
 import io.quorate.api.Replicas;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;

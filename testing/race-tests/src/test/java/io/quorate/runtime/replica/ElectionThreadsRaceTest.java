@@ -1,9 +1,13 @@
-package io.quorate.api;
+package io.quorate.runtime.replica;
 
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
-import io.quorate.api.support.OpenParts;
+import io.quorate.api.Replicas;
+import io.quorate.api.Replica;
+import io.quorate.api.QueuedEngine;
+import io.quorate.api.Echo;
+import io.quorate.support.OpenParts;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import java.util.concurrent.CompletableFuture;

@@ -1,5 +1,12 @@
-package io.quorate.api;
+package io.quorate.runtime.replica;
 
+import io.quorate.api.Transport;
+import io.quorate.api.SubmitLimits;
+import io.quorate.api.Replicas;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.QueuedNetwork;
+import io.quorate.api.Echo;
+import io.quorate.api.ConsensusEngine;
 import io.quorate.runtime.host.QueuedLanes;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.runtime.storage.Storages;

@@ -4,7 +4,7 @@ import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.Echo;
 import io.quorate.api.QueuedEngine;

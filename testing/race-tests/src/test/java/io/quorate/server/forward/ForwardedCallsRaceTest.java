@@ -1,4 +1,4 @@
-package io.quorate.runtime.forward;
+package io.quorate.server.forward;
 
 import static io.quorate.api.Replicas.CLUSTER;
 import static io.quorate.api.Replicas.ONE;
@@ -7,7 +7,9 @@ import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
-import io.quorate.api.Burst;
+import io.quorate.runtime.forward.Run;
+import io.quorate.runtime.forward.ForwardLink;
+import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.api.QueuedNetwork;

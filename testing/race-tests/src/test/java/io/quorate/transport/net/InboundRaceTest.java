@@ -8,7 +8,7 @@ import static io.quorate.races.Schedules.explore;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.Replicas;
-import io.quorate.api.support.HostLookups;
+import io.quorate.support.net.HostLookups;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.races.Schedules;

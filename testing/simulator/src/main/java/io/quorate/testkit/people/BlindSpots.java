@@ -3,7 +3,7 @@ package io.quorate.testkit.people;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.NodeId;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

@@ -5,7 +5,7 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
 import io.quorate.api.PeerLink;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.host.EngineHold;

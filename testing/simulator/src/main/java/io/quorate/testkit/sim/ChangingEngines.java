@@ -12,7 +12,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.Settings;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.Generation;

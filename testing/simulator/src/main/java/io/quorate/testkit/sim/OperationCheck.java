@@ -8,7 +8,7 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.StateComparison;
 import io.quorate.api.StateComparison.Verdict;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.group.Administration;
 import java.time.Duration;
 import java.util.ArrayList;

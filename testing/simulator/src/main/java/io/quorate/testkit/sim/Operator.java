@@ -7,7 +7,7 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -11,7 +11,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
-import io.quorate.api.support.ApplyCost;
+import io.quorate.support.ApplyCost;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

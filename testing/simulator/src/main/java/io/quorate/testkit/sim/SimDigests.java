@@ -2,9 +2,9 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.EngineContext;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.StateComparison;
-import io.quorate.api.support.SpoolFolder;
+import io.quorate.api.internal.SpoolFolder;
 import io.quorate.runtime.digest.Digests;
 import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.peer.PeerCalls;

@@ -3,7 +3,7 @@ package io.quorate.testkit.sim;
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.testkit.sim.Trace.What;
 import java.util.ArrayList;
 import java.util.Arrays;

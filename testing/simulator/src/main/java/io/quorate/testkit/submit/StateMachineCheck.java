@@ -7,7 +7,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.TypedStateMachine;
 import io.quorate.api.VersionedStateMachine;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.testkit.sim.SimRequest;
 import io.quorate.testkit.sim.SimulatedEngine;
 import java.nio.file.Path;

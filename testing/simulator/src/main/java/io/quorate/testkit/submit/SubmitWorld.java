@@ -6,7 +6,7 @@ import io.quorate.api.EngineLimits;
 import io.quorate.api.Membership;
 import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;

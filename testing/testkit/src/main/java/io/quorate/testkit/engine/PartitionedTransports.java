@@ -10,7 +10,7 @@ import io.quorate.api.Setting;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportProvider;
-import io.quorate.api.support.TransferBudget;
+import io.quorate.api.internal.TransferBudget;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

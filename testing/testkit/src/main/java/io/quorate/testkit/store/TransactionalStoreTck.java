@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TransactionalStore;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.quorate.bench.counter;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.bench.cluster.Audit;
 import io.quorate.bench.cluster.Cluster;
 import io.quorate.bench.cluster.ServerCluster;

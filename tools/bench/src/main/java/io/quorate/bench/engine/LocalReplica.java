@@ -16,7 +16,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.TypedReplica;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.bench.cluster.ReportedStatus;
 import io.quorate.bench.link.RoutedTransport;
 import io.quorate.bench.load.Outcome;

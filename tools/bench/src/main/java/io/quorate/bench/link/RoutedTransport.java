@@ -9,7 +9,7 @@ import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportProvider;
-import io.quorate.api.support.TransferBudget;
+import io.quorate.api.internal.TransferBudget;
 import java.time.Duration;
 import java.util.List;
 

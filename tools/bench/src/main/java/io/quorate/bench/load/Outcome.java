@@ -1,6 +1,6 @@
 package io.quorate.bench.load;
 
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.cli.command.CommandRunner;
 import io.quorate.kv.OutcomeUnknownException;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.quorate.bench.setup;
 
 import io.quorate.api.Setting;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import io.quorate.bench.command.Checks;
 import io.quorate.cli.command.Amount;
 import java.time.Duration;

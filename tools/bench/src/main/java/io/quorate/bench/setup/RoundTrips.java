@@ -1,6 +1,6 @@
 package io.quorate.bench.setup;
 
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import io.quorate.bench.command.Checks;
 import java.time.Duration;
 import java.util.Collections;

@@ -6,7 +6,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
-import io.quorate.api.support.TypedText;
+import io.quorate.api.internal.TypedText;
 import io.quorate.bench.command.Checks;
 import io.quorate.cli.command.UsageException;
 import io.quorate.server.config.ConfigReader;

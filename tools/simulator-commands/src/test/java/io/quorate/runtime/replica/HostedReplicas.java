@@ -1,6 +1,11 @@
-package io.quorate.api;
+package io.quorate.runtime.replica;
 
-import io.quorate.api.support.OpenParts;
+import io.quorate.api.StateMachine;
+import io.quorate.api.ReplicaRuntime;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.Replica;
+import io.quorate.runtime.application.Callbacks;
+import io.quorate.support.OpenParts;
 import java.lang.reflect.Proxy;
 
 /** Makes the {@link Replica} of a group on a node that a test has assembled. */

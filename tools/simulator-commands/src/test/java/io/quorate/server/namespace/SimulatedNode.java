@@ -9,7 +9,7 @@ import io.quorate.kv.KvStore;
 import io.quorate.kv.protocol.KvService;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.generation.Engines;
-import io.quorate.runtime.placement.LocalReplicas;
+import io.quorate.server.placement.moves.LocalReplicas;
 import io.quorate.server.audit.AuditWriter;
 import io.quorate.server.backup.NodeBackups;
 import io.quorate.server.catalog.LocalCatalog;

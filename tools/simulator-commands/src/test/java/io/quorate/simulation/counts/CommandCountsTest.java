@@ -1,7 +1,7 @@
 package io.quorate.simulation.counts;
 
 import com.sun.management.ThreadMXBean;
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.simulation.counts.CountedCluster.Caller;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

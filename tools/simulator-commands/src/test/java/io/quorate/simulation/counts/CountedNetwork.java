@@ -1,6 +1,6 @@
 package io.quorate.simulation.counts;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;

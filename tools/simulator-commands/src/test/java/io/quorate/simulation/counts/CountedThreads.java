@@ -1,6 +1,6 @@
 package io.quorate.simulation.counts;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.runtime.host.thread.PassQueue;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -6,7 +6,7 @@ import io.quorate.api.CommandFailedException;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.ReadMode;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.simulation.failures.Step.Stage;
 import io.quorate.testkit.sim.SimRandom;
 import java.time.Duration;

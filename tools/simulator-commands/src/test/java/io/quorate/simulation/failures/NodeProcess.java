@@ -1,6 +1,6 @@
 package io.quorate.simulation.failures;
 
-import io.quorate.api.Callbacks;
+import io.quorate.runtime.application.Callbacks;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
@@ -12,7 +12,7 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.FailedCommands;
 import io.quorate.api.FoundingRule;
 import io.quorate.api.GroupAdmin;
-import io.quorate.api.HostedReplicas;
+import io.quorate.runtime.replica.HostedReplicas;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
@@ -22,7 +22,7 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.Transport;
-import io.quorate.api.support.OpenParts;
+import io.quorate.support.OpenParts;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.group.ApplicationGroup;

@@ -6,7 +6,7 @@ import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.support.PromptListener;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.quorate.simulation.groups;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.runtime.host.LaneSource;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.testkit.sim.SimRandom;

@@ -9,7 +9,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.ReplicaRuntime;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.group.Group;
 import io.quorate.simulation.groups.LinkedCluster.Setup;

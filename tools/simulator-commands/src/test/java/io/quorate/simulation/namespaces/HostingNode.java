@@ -9,7 +9,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.node.NestedNode;

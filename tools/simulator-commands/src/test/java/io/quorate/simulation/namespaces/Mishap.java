@@ -4,7 +4,7 @@ import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceCatalog;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;

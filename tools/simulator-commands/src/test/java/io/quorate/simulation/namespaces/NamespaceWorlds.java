@@ -1,6 +1,6 @@
 package io.quorate.simulation.namespaces;
 
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.simulation.EngineChangeWorlds;
 import io.quorate.simulation.groups.GroupWorlds;
 import io.quorate.testkit.sim.Fault;

@@ -1,7 +1,7 @@
 package io.quorate.simulation.namespaces;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.testkit.sim.SimDisk;
 import io.quorate.testkit.sim.SimHost;

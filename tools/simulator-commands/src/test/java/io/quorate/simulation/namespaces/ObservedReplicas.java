@@ -1,7 +1,7 @@
 package io.quorate.simulation.namespaces;
 
 import io.quorate.api.EngineStatus;
-import io.quorate.runtime.placement.LocalReplicas;
+import io.quorate.server.placement.moves.LocalReplicas;
 import io.quorate.testkit.sim.SimHost;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

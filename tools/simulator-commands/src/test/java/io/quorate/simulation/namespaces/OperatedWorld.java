@@ -9,7 +9,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
-import io.quorate.api.support.DurableFiles;
+import io.quorate.api.internal.DurableFiles;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.program.KvProgram;
 import io.quorate.kv.program.ProgramContext;

@@ -9,7 +9,7 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ReplicaRuntime;
-import io.quorate.api.ReservedGroups;
+import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import java.util.List;
 import java.util.function.Consumer;

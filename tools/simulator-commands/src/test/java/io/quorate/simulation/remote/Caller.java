@@ -5,7 +5,7 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.client.RemoteGroup;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;

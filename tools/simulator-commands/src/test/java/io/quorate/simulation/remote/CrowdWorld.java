@@ -10,7 +10,7 @@ import io.quorate.api.EngineLimits;
 import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedStateMachine;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteGroup;
 import io.quorate.paxos.PaxosSimulation;

@@ -7,7 +7,7 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.api.session.ClusterCheck;
+import io.quorate.support.session.ClusterCheck;
 import io.quorate.runtime.caller.CallerService;
 import io.quorate.runtime.caller.Decoding;
 import io.quorate.runtime.host.AnswerRoom;

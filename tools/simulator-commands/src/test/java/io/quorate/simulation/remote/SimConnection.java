@@ -9,7 +9,7 @@ import io.quorate.api.FeedPlace;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
-import io.quorate.api.session.CallerFailure;
+import io.quorate.support.session.CallerFailure;
 import io.quorate.client.group.Connection;
 import io.quorate.client.group.NoAnswer;
 import io.quorate.client.group.PortMethod;

@@ -1,7 +1,7 @@
 package io.quorate.kv.etcd.migrate;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.ProgramCall;
 import io.quorate.kv.etcd.store.EtcdException;

@@ -6,7 +6,7 @@ import io.quorate.admin.v1.StoredUser;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.Bytes;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.etcd.auth.RoleEdits;
 import io.quorate.kv.etcd.auth.UserEdits;

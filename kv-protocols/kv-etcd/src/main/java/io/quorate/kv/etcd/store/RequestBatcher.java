@@ -1,9 +1,9 @@
 package io.quorate.kv.etcd.store;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
-import io.quorate.api.support.OverloadDetector;
-import io.quorate.api.support.RateWindow;
+import io.quorate.api.internal.OverloadDetector;
+import io.quorate.support.RateWindow;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.etcd.program.Reply;
 import io.quorate.kv.etcd.program.Request;

@@ -2,8 +2,8 @@ package io.quorate.kv.protocol.batch;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.quorate.api.Burst;
-import io.quorate.api.support.RateWindow;
+import io.quorate.support.Burst;
+import io.quorate.support.RateWindow;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;

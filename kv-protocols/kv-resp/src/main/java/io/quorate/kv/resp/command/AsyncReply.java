@@ -1,7 +1,7 @@
 package io.quorate.kv.resp.command;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.resp.batch.Job;

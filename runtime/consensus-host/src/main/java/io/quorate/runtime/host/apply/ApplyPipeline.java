@@ -1,12 +1,12 @@
 package io.quorate.runtime.host.apply;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Decision;
-import io.quorate.api.support.ApplyCost;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.support.ApplyCost;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Attempt;

@@ -6,7 +6,7 @@ import io.quorate.api.Decision;
 import io.quorate.api.EngineContext;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
-import io.quorate.api.support.CommandBoundary;
+import io.quorate.api.internal.CommandBoundary;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

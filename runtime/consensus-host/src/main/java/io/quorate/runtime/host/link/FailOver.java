@@ -3,7 +3,7 @@ package io.quorate.runtime.host.link;
 import io.quorate.api.EngineContext;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.api.QuorumRule;
+import io.quorate.support.QuorumRule;
 import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.ProtocolCore;

@@ -1,6 +1,6 @@
 package io.quorate.runtime.host.loop;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.platform.Lanes;
 import java.util.ArrayList;

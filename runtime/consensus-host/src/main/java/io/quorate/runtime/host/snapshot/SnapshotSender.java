@@ -6,7 +6,7 @@ import io.quorate.api.EngineContext;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
-import io.quorate.api.support.RateLimit;
+import io.quorate.api.internal.RateLimit;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.host.link.HostMessages;
 import io.quorate.runtime.host.link.Outbox;

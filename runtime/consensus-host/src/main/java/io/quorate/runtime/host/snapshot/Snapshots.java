@@ -10,7 +10,7 @@ import io.quorate.api.OperationProgress;
 import io.quorate.api.Progress;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
-import io.quorate.api.support.FutureFailure;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.InvariantViolation;

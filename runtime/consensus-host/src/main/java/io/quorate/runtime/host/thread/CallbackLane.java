@@ -1,10 +1,10 @@
 package io.quorate.runtime.host.thread;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.SubmitLimits;
-import io.quorate.api.support.FutureFailure;
-import io.quorate.api.support.OverloadDetector;
+import io.quorate.api.internal.FutureFailure;
+import io.quorate.api.internal.OverloadDetector;
 import io.quorate.runtime.support.Attempt;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package io.quorate.runtime.host.thread;
 
-import io.quorate.api.support.ThreadSet;
+import io.quorate.support.ThreadSet;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;

@@ -1,6 +1,6 @@
 package io.quorate.runtime.host.thread;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.runtime.support.Attempt;
 import java.util.ArrayList;
 import java.util.HashMap;

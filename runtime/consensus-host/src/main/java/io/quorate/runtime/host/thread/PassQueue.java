@@ -1,6 +1,6 @@
 package io.quorate.runtime.host.thread;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;

@@ -2,7 +2,7 @@ package io.quorate.runtime.host.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.runtime.host.ManualLanes;
 import java.util.ArrayList;
 import java.util.List;

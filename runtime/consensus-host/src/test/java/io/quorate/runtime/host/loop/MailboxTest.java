@@ -2,7 +2,7 @@ package io.quorate.runtime.host.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.platform.Lanes;
 import java.util.ArrayList;

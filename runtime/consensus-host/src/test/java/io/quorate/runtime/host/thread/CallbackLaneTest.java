@@ -2,7 +2,7 @@ package io.quorate.runtime.host.thread;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

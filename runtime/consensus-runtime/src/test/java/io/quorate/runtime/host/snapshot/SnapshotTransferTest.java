@@ -12,7 +12,7 @@ import io.quorate.api.ProposalResult;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore.Draft;
 import io.quorate.api.TransportLimits;
-import io.quorate.api.support.TransferBudget;
+import io.quorate.api.internal.TransferBudget;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.host.Refusals;
 import io.quorate.runtime.host.Rig;

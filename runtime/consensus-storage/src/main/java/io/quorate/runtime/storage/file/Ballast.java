@@ -1,6 +1,6 @@
 package io.quorate.runtime.storage.file;
 
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.Shortage;
 import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.platform.DiskFile;
 import io.quorate.runtime.platform.DiskFullException;

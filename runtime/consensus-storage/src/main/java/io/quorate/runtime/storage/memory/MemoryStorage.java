@@ -5,7 +5,7 @@ import io.quorate.api.LogListener;
 import io.quorate.api.ReplicaLog;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
-import io.quorate.api.support.ThreadSet;
+import io.quorate.support.ThreadSet;
 import io.quorate.runtime.storage.wal.NoteFile;
 import io.quorate.runtime.support.DaemonThreads;
 import java.time.Duration;

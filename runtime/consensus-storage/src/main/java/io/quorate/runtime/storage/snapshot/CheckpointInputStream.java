@@ -1,6 +1,6 @@
 package io.quorate.runtime.storage.snapshot;
 
-import io.quorate.api.support.ThreadSet;
+import io.quorate.support.ThreadSet;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.quorate.runtime.storage.wal;
 
-import io.quorate.api.Burst;
+import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.runtime.Invariant;

@@ -1,6 +1,6 @@
 package io.quorate.runtime.storage.wal;
 
-import io.quorate.api.support.DirectoryLock;
+import io.quorate.support.DirectoryLock;
 import io.quorate.runtime.platform.Disk;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.quorate.runtime.storage.wal;
 
-import io.quorate.api.support.QueuedOnce;
+import io.quorate.support.QueuedOnce;
 import io.quorate.runtime.platform.DiskFullException;
 import io.quorate.runtime.storage.file.Ballast;
 import java.io.IOException;

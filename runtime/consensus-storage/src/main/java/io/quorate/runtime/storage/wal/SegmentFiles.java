@@ -1,6 +1,6 @@
 package io.quorate.runtime.storage.wal;
 
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.Shortage;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.platform.DiskFullException;

@@ -1,7 +1,7 @@
 package io.quorate.runtime.storage.wal;
 
-import io.quorate.api.support.ThreadSet;
-import io.quorate.api.support.TimedJoin;
+import io.quorate.support.ThreadSet;
+import io.quorate.support.TimedJoin;
 import io.quorate.runtime.support.DaemonThreads;
 import java.io.Closeable;
 import java.io.IOException;

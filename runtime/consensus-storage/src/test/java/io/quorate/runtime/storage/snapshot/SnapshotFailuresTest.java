@@ -7,7 +7,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore.Draft;
 import io.quorate.api.SnapshotStore.Held;
-import io.quorate.api.support.Shortage;
+import io.quorate.api.internal.Shortage;
 import io.quorate.runtime.storage.TestDisk;
 import io.quorate.runtime.storage.wal.Redundancy;
 import java.io.IOException;

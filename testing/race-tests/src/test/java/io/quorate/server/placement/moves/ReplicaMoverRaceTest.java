@@ -1,4 +1,4 @@
-package io.quorate.runtime.placement;
+package io.quorate.server.placement.moves;
 
 import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
