@@ -1,9 +1,6 @@
 package io.quorate.api;
 
-import io.quorate.support.TypedFeed;
-import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.api.internal.Shortage;
-import java.util.concurrent.Flow;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateMachine {
 
-    private final Codec<C> commands;
-    private final Codec<R> results;
+    final Codec<C> commands;
+    final Codec<R> results;
     private final ThrownExceptions thrown = new ThrownExceptions();
     private final DeclaredQueries queries = new DeclaredQueries();
     private volatile @Nullable GroupContext context;
@@ -127,7 +124,7 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
         try {
             decoded = commands.decode(command);
         } catch (Throwable e) {
-            ApplicationCode.rethrowIfError(e);
+            ThrownExceptions.rethrowIfError(e);
             return new ConsensusError.Invalid("the state machine cannot decode the command: " + e);
         }
         try {
@@ -136,7 +133,7 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
                             "the command requires a version, but stateMachineVersion() declares none")
                     : null;
         } catch (Throwable e) {
-            ApplicationCode.rethrowIfError(e);
+            ThrownExceptions.rethrowIfError(e);
             return new ConsensusError.Invalid(
                     "the state machine cannot tell which version the command requires: " + e);
         }
@@ -151,12 +148,6 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
      */
     public final R decodeResult(Bytes result) {
         return EncodedResult.parse(result).decode(results);
-    }
-
-    /** The feed with this state machine's types. */
-    final Flow.Publisher<FeedEvent<C, R>> decodeFeed(
-            Flow.Publisher<FeedEvent<Bytes, Bytes>> encoded) {
-        return new TypedFeed<>(encoded, commands, results);
     }
 
     /**
@@ -182,7 +173,7 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
         if (decision != null) {
             thrown.keep(decision, failure);
         }
-        return ApplicationCode.unchecked(failure);
+        return ThrownExceptions.unchecked(failure);
     }
 
     /** A codec that fails may be older than that of a peer, which has applied the command. */

@@ -1,6 +1,5 @@
 package io.quorate.api;
 
-import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.api.internal.FutureFailure;
 import java.util.Map;
 import java.util.TreeSet;
@@ -51,7 +50,7 @@ final class DeclaredQueries {
         try {
             return ((Declared<A, V>) found).handler.apply(argument);
         } catch (Exception e) {
-            throw ApplicationCode.unchecked(e);
+            throw ThrownExceptions.unchecked(e);
         }
     }
 

@@ -1,13 +1,10 @@
 package io.quorate.api;
 
-import io.quorate.runtime.replica.ElectionLoop;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Elects one instance of an application, for work that only one may do.
@@ -31,18 +28,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * the process alive until the election is closed or its replica stops. Every method can be called
  * by any thread, and from a callback.
  */
-public final class Election implements AutoCloseable {
+public abstract class Election implements AutoCloseable {
 
-    private final Replica replica;
-    private final ElectionLoop loop;
-    private final boolean ownsReplica;
-    private final AtomicBoolean isClosed = new AtomicBoolean();
-
-    Election(Replica replica, ElectionLoop loop, boolean ownsReplica) {
-        this.replica = replica;
-        this.loop = loop;
-        this.ownsReplica = ownsReplica;
-    }
+    /** For the module {@code consensus-runtime}, which has the one subclass. */
+    protected Election() {}
 
     /**
      * Creates a builder for an election with a replica of its own.
@@ -52,7 +41,7 @@ public final class Election implements AutoCloseable {
      * @param folder the directory for its votes, which must survive restarts
      */
     public static ElectionBuilder builder(NodeId self, List<Member> members, Path folder) {
-        return new ElectionBuilder(Replica.builder(self, members, folder, emptyStateMachine()));
+        return ReplicaRuntime.find().election(Replica.builder(self, members, folder, emptyStateMachine()));
     }
 
     /**
@@ -61,7 +50,7 @@ public final class Election implements AutoCloseable {
      * closing the replica.
      */
     public static ElectionBuilder builder(Replica replica) {
-        return new ElectionBuilder(replica);
+        return ReplicaRuntime.find().election(replica);
     }
 
     /** Creates a state machine without state, for a replica that only serves an election. */
@@ -70,17 +59,13 @@ public final class Election implements AutoCloseable {
     }
 
     /** The instance that leads, as far as this one knows; empty during an election. */
-    public Optional<NodeId> leader() {
-        return replica.engine().status().leader();
-    }
+    public abstract Optional<NodeId> leader();
 
     /**
      * This instance's fencing token, if it believes that it is elected. The token is present from
      * just before {@code onElected}, and may disappear before {@code onDeposed} runs.
      */
-    public OptionalLong token() {
-        return loop.token();
-    }
+    public abstract OptionalLong token();
 
     /**
      * Runs {@code onDeposed}, and then hands leadership to another instance. This instance may be
@@ -92,42 +77,23 @@ public final class Election implements AutoCloseable {
      *     completes only after the running callback has returned, so a callback must not wait for
      *     it
      */
-    public CompletionStage<Boolean> resign() {
-        return loop.resign();
-    }
+    public abstract CompletionStage<Boolean> resign();
 
     /**
      * Completes when this instance no longer takes part: normally after {@link #close}, and with a
      * {@link ConsensusException} if its replica has failed. Only a restart recovers from such a
      * failure.
      */
-    public CompletionStage<Void> ended() {
-        return loop.ended()
-                .thenCompose(done ->
-                        replica.failure()
-                                .map(why -> CompletableFuture.<Void>failedStage(why.asException()))
-                                .orElseGet(() -> CompletableFuture.completedStage(null)));
-    }
+    public abstract CompletionStage<Void> ended();
 
     /** The replica, for its status, its metrics and its members. */
-    public Replica replica() {
-        return replica;
-    }
+    public abstract Replica replica();
 
     /**
      * Resigns permanently, and closes the replica if the election has created it. Waits up to
-     * {@value ElectionLoop#STOP_SECONDS_MAX} seconds for the callbacks; called from a callback, it
+     * 10 seconds for the callbacks; called from a callback, it
      * returns at once, and the election closes after that callback.
      */
     @Override
-    public void close() {
-        // A replica that this election has created transfers leadership by itself when it closes.
-        loop.stop(ownsReplica ? replica::close : this::handOverOnce);
-    }
-
-    private void handOverOnce() {
-        if (!isClosed.getAndSet(true)) {
-            loop.handOver();
-        }
-    }
+    public abstract void close();
 }

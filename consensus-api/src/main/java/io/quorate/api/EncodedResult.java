@@ -1,6 +1,5 @@
 package io.quorate.api;
 
-import io.quorate.runtime.application.ApplicationCode;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +60,7 @@ public record EncodedResult(Kind kind, Bytes body) {
         try {
             return result == null ? NULL : value(Objects.requireNonNull(codec.encode(result)));
         } catch (Throwable e) {
-            ApplicationCode.rethrowIfError(e);
+            ThrownExceptions.rethrowIfError(e);
             return lost(e.toString());
         }
     }

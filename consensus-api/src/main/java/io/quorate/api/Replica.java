@@ -1,24 +1,11 @@
 package io.quorate.api;
 
-import io.quorate.runtime.replica.StateQueries;
-import io.quorate.runtime.replica.PendingQuery;
-import io.quorate.runtime.replica.PendingCommand;
-import io.quorate.runtime.replica.ElectionThreads;
-import io.quorate.runtime.application.Callbacks;
-import io.quorate.runtime.application.ApplicationCode;
-import io.quorate.support.OpenParts;
-import io.quorate.support.TimedJoin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,47 +30,10 @@ import org.jspecify.annotations.Nullable;
  * for calls that they make. The caller keeps ownership of the state machine: {@link #close} stops
  * using it, but does not close it.
  */
-public final class Replica implements AutoCloseable {
+public abstract class Replica implements AutoCloseable {
 
-    /** How long {@link #close} waits for the transfer of leadership, and for submitted commands. */
-    private static final Duration CLOSE_STEP_MAX = Duration.ofSeconds(3);
-
-    private static final long POLL_MILLIS = 5;
-
-    private final ReplicaRuntime.Group group;
-    private final ConsensusEngine engine;
-    private final ReplicaRuntime.Sessions sessions;
-    private final Transport transport;
-    private final StateMachine stateMachine;
-    private final OpenParts parts;
-    private final Callbacks callbacks;
-    private final ApplicationCode code;
-    private final StateQueries queries;
-
-    /** Empty without a {@link ReplicaRuntime}, and for a group of a {@link ReplicaNode}. */
-    private final Optional<ReplicaRuntime.Gate> gate;
-
-    /** The threads of its {@link ReplicaNode}; null for a replica on its own. */
-    private volatile @Nullable ElectionThreads electionThreads;
-
-    private final Set<ElectionThreads> ownElectionThreads = ConcurrentHashMap.newKeySet();
-
-    Replica(ReplicaRuntime.Group group, StateMachine stateMachine, OpenParts parts) {
-        this.group = group;
-        this.engine = group.engine();
-        this.sessions = group.sessions();
-        this.transport = group.transport();
-        this.stateMachine = stateMachine;
-        this.parts = parts;
-        this.callbacks = group.startCallbacks();
-        this.code = callbacks.code();
-        this.queries = new StateQueries(stateMachine, code, engine, sessions);
-
-        this.gate =
-                transport instanceof ReplicaRuntime.Gate found
-                        ? Optional.of(found)
-                        : Optional.empty();
-    }
+    /** For the module {@code consensus-runtime}, which has the one subclass. */
+    protected Replica() {}
 
     /**
      * Creates a builder for a replica.
@@ -96,7 +46,7 @@ public final class Replica implements AutoCloseable {
      */
     public static ReplicaBuilder builder(
             NodeId self, List<Member> members, Path folder, StateMachine stateMachine) {
-        return new ReplicaBuilder(self, members, folder, stateMachine);
+        return ReplicaRuntime.find().replica(self, members, folder, stateMachine);
     }
 
     /**
@@ -122,9 +72,7 @@ public final class Replica implements AutoCloseable {
      *     After {@link ConsensusError.Timeout} or {@link ConsensusError.LeadershipLost}, the
      *     command takes effect once or never; after any other error, never
      */
-    public CompletionStage<Bytes> submit(Bytes command) {
-        return submitUntyped(PendingCommand.Kind.PLAIN, null, command);
-    }
+    public abstract CompletionStage<Bytes> submit(Bytes command);
 
     /**
      * As {@link #submit(Bytes)}, for a caller who may repeat the call, at any replica. Within
@@ -135,67 +83,30 @@ public final class Replica implements AutoCloseable {
      * @param key an idempotency key of 1 to {@link SubmitLimits#KEY_BYTES_MAX} bytes, such as a
      *     UUID
      */
-    public CompletionStage<Bytes> submit(String key, Bytes command) {
-        return submitUntyped(
-                PendingCommand.Kind.PLAIN, Objects.requireNonNull(key, "key"), command);
-    }
+    public abstract CompletionStage<Bytes> submit(String key, Bytes command);
 
     /**
      * As {@link #submit(Bytes)}, and also returns the command's position, for {@link #readAt} at
      * any replica. It completes only once this replica has applied the command too, so at a
      * follower later than {@code submit}, by as much as that follower lags.
      */
-    public CompletionStage<Positioned<Bytes>> submitWithPosition(Bytes command) {
-        return submitUntyped(PendingCommand.Kind.WITH_POSITION, null, command);
-    }
+    public abstract CompletionStage<Positioned<Bytes>> submitWithPosition(Bytes command);
 
     /**
      * As {@link #submitWithPosition(Bytes)}, with an {@linkplain #submit(String, Bytes) idempotency
      * key}. A repeated call gets the first one's result, and a later position.
      */
-    public CompletionStage<Positioned<Bytes>> submitWithPosition(String key, Bytes command) {
-        return submitUntyped(
-                PendingCommand.Kind.WITH_POSITION, Objects.requireNonNull(key, "key"), command);
-    }
-
-    private <E> CompletionStage<E> submitUntyped(
-            PendingCommand.Kind<E> kind, @Nullable String key, Bytes command) {
-        return new PendingCommand.Untyped<E>(this, command).submit(kind, key);
-    }
-
-    /**
-     * Checks a command before it is proposed: a typed state machine fails on a command that it
-     * cannot decode, so such a command must never reach the log.
-     */
-    @Nullable ConsensusError problemOf(Bytes command) {
-        Objects.requireNonNull(command, "command");
-        // The sessions refuse a command that is too large, and decoding would copy it first.
-        ConsensusError invalid =
-                stateMachine instanceof AbstractTypedStateMachine<?, ?> typed
-                                && command.size() <= sessions.commandBytesMax()
-                        ? code.get(() -> typed.problemOf(command))
-                        : null;
-        return invalid == null ? callbacks.refusal() : invalid;
-    }
+    public abstract CompletionStage<Positioned<Bytes>> submitWithPosition(String key, Bytes command);
 
     /**
      * A view of this replica that submits commands of the state machine's own type.
      *
      * @throws IllegalArgumentException if this replica was built with another state machine
      */
-    public <C, R> TypedReplica<C, R> typed(TypedStateMachine<C, R> state) {
-        return typed((AbstractTypedStateMachine<C, R>) state);
-    }
+    public abstract <C, R> TypedReplica<C, R> typed(TypedStateMachine<C, R> state);
 
     /** As {@link #typed(TypedStateMachine)}, also for a {@link TransactionalStateMachine}. */
-    // The identity of the object matters, not its contents.
-    @SuppressWarnings("ReferenceEquality")
-    public <C, R> TypedReplica<C, R> typed(AbstractTypedStateMachine<C, R> state) {
-        if (state != stateMachine) {
-            throw new IllegalArgumentException("this replica was built with another state machine");
-        }
-        return new TypedReplica<>(this, state);
-    }
+    public abstract <C, R> TypedReplica<C, R> typed(AbstractTypedStateMachine<C, R> state);
 
     /**
      * Proposes {@code command}, to be decided and applied. Most engines accept proposals only on
@@ -205,12 +116,7 @@ public final class Replica implements AutoCloseable {
      * @return completes with one of the three outcomes, never exceptionally; see {@link
      *     ConsensusEngine#propose}
      */
-    public CompletionStage<ProposalResult> propose(Bytes command) {
-        ConsensusError problem = problemOf(command);
-        return problem == null
-                ? callbacks.forCall().deliver(sessions.propose(command))
-                : CompletableFuture.completedStage(new ProposalResult.Refused(problem));
-    }
+    public abstract CompletionStage<ProposalResult> propose(Bytes command);
 
     /**
      * Reads the state machine once it contains every write acknowledged before this call. Any
@@ -224,16 +130,12 @@ public final class Replica implements AutoCloseable {
      * @return completes with the query's result or exception, or with a {@link ConsensusException}
      *     if the replica cannot serve the read now; a retry may succeed
      */
-    public <T extends @Nullable Object> CompletionStage<T> read(Supplier<T> query) {
-        return read(ReadMode.LINEARIZABLE, query);
-    }
+    public abstract <T extends @Nullable Object> CompletionStage<T> read(Supplier<T> query);
 
     /**
      * Reads the state machine as {@link #read(Supplier)} does, with the freshness of {@code mode}.
      */
-    public <T extends @Nullable Object> CompletionStage<T> read(ReadMode mode, Supplier<T> query) {
-        return readWhen(pending -> sessions.read(mode, pending), queries.plain(query));
-    }
+    public abstract <T extends @Nullable Object> CompletionStage<T> read(ReadMode mode, Supplier<T> query);
 
     /**
      * As {@link #read(Supplier)}, and also returns the position of exactly the state that the query
@@ -244,30 +146,12 @@ public final class Replica implements AutoCloseable {
      * TransactionalStateMachine} on one of Quorate's stores is the exception: commands go on, and
      * all that the query reads is of one transaction.
      */
-    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(
-            Supplier<T> query) {
-        return readWithPosition(ReadMode.LINEARIZABLE, query);
-    }
+    public abstract <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(
+            Supplier<T> query);
 
     /** As {@link #readWithPosition(Supplier)}, with the freshness of {@code mode}. */
-    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(
-            ReadMode mode, Supplier<T> query) {
-        return readWhen(
-                pending -> sessions.read(mode, read -> withHistory(read, pending)),
-                queries.positioned(query));
-    }
-
-    /** A position can be named only once the history is known. */
-    private void withHistory(ReadResult read, PendingQuery<?> pending) {
-        if (read instanceof ReadResult.Ready) {
-            pending.follow(
-                    sessions.positions()
-                            .await(Position.START)
-                            .thenApply(known -> known instanceof ReadResult.Ready ? read : known));
-        } else {
-            pending.accept(read);
-        }
-    }
+    public abstract <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(
+            ReadMode mode, Supplier<T> query);
 
     /**
      * As {@link #readWithPosition(Supplier)}, once this replica has applied {@code position}. It
@@ -279,35 +163,8 @@ public final class Replica implements AutoCloseable {
      *     it within {@link SubmitLimits#timeout}; and with {@link ConsensusError.Overloaded} if
      *     {@link EngineLimits#pendingReadsMax} such reads wait already
      */
-    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readAt(
-            Position position, Supplier<T> query) {
-        CompletableFuture<ReadResult> wait =
-                sessions.positions()
-                        .await(Objects.requireNonNull(position, "position"))
-                        .toCompletableFuture();
-        CompletionStage<Positioned<T>> read =
-                readWhen(pending -> pending.follow(wait), queries.positioned(query));
-        if (!wait.isDone()) {
-            // A caller who gives up makes room for other reads.
-            read.whenComplete((value, failure) -> wait.cancel(false));
-        }
-        return read;
-    }
-
-    /**
-     * @param readiness arranges for the query to hear when the state is ready
-     */
-    <T extends @Nullable Object> CompletionStage<T> readWhen(
-            Consumer<PendingQuery<?>> readiness, StateQueries.Query<T> query) {
-        ConsensusError refusal = callbacks.refusal();
-        if (refusal != null) {
-            return CompletableFuture.failedStage(refusal.asException());
-        }
-        Callbacks.Target target = callbacks.forCall();
-        CompletableFuture<T> result = target.newResult();
-        readiness.accept(new PendingQuery<>(this, query, target, result));
-        return result;
-    }
+    public abstract <T extends @Nullable Object> CompletionStage<Positioned<T>> readAt(
+            Position position, Supplier<T> query);
 
     /**
      * The commands and timers that take effect after a place, in order and each once, as this
@@ -321,26 +178,7 @@ public final class Replica implements AutoCloseable {
      * stops or is removed, or refuses the place as {@link #readAt} does. A subscriber that throws
      * is cancelled, and gets no further signal. A state on disk refuses {@link FeedPlace#START}.
      */
-    public Flow.Publisher<FeedEvent<Bytes, Bytes>> feed(FeedPlace after) {
-        Objects.requireNonNull(after, "after");
-        return subscriber ->
-                sessions.subscribe(
-                        after,
-                        Objects.requireNonNull(subscriber, "subscriber"),
-                        callbacks.newLane());
-    }
-
-    ReplicaRuntime.Sessions sessions() {
-        return sessions;
-    }
-
-    Callbacks callbacks() {
-        return callbacks;
-    }
-
-    ApplicationCode code() {
-        return code;
-    }
+    public abstract Flow.Publisher<FeedEvent<Bytes, Bytes>> feed(FeedPlace after);
 
     /**
      * Waits until this replica knows a leader.
@@ -349,47 +187,20 @@ public final class Replica implements AutoCloseable {
      * @throws ConsensusException with {@link ConsensusError.Timeout} if it learns of none within
      *     the timeout, or with the reason why this replica has stopped
      */
-    public NodeId awaitLeader(Duration timeout) throws InterruptedException {
-        long start = System.nanoTime();
-        while (true) {
-            EngineStatus status = engine.status();
-            if (status.leader().isPresent()) {
-                return status.leader().get();
-            }
-            Optional<ConsensusError> failure = status.failure().or(sessions::failure);
-            if (failure.isPresent()) {
-                throw failure.get().asException();
-            }
-            if (System.nanoTime() - start > timeout.toNanos()) {
-                throw new ConsensusException(
-                        new ConsensusError.Timeout(timeout), new IllegalStateException(explain()));
-            }
-            Thread.sleep(POLL_MILLIS);
-        }
-    }
-
-    private String explain() {
-        StringBuilder text = new StringBuilder(engine.explain());
-        concerns().forEach(concern -> text.append("; ").append(concern.message()));
-        return text.toString();
-    }
+    public abstract NodeId awaitLeader(Duration timeout) throws InterruptedException;
 
     /**
      * The history that this replica belongs to, and what keeps it apart from its peers. For a group
      * of a {@link ReplicaNode}, ask {@linkplain ReplicaNode#history the node} instead.
      */
-    public HistoryStatus history() {
-        return gate.map(ReplicaRuntime.Gate::status).orElse(HistoryStatus.NONE);
-    }
+    public abstract HistoryStatus history();
 
     /**
      * How far the change of the transport is; empty unless this replica was started with
      * {@linkplain ReplicaBuilder#transportChange one}. For a group of a {@link ReplicaNode}, ask
      * {@linkplain ReplicaNode#transportChange the node} instead. Never blocks.
      */
-    public Optional<TransportChangeStatus> transportChange() {
-        return gate.flatMap(ReplicaRuntime.Gate::transportChange);
-    }
+    public abstract Optional<TransportChangeStatus> transportChange();
 
     /**
      * Lets this replica bootstrap a new, empty group as soon as a majority of the voters is up,
@@ -400,92 +211,48 @@ public final class Replica implements AutoCloseable {
      * <p>It states that the group is new. If the missing voters have data, the group begins again
      * without it, so this is a call for the moment that creates a group, and not for every start.
      */
-    public void found() {
-        if (transport instanceof ReplicaRuntime.Founder founder) {
-            founder.found();
-        }
-    }
+    public abstract void found();
 
     /**
      * Why this replica has stopped by itself: an error of its engine, or damage in its files. Only
      * a restart recovers from such a failure.
      */
-    public Optional<ConsensusError> failure() {
-        return sessions.failure().or(() -> engine.status().failure());
-    }
+    public abstract Optional<ConsensusError> failure();
 
     /**
      * Why commands would fail at this replica even while a linearizable {@link #read} succeeds;
      * empty if it knows no reason. A health check asks for both. What stops only {@link #submit}
      * counts once that has been called. Never blocks.
      */
-    public Optional<String> writeProblem() {
-        return sessions.writeProblem();
-    }
-
-    /**
-     * Proposes a command that the state machine does not see. Its position can serve as a fencing
-     * token.
-     */
-    CompletionStage<ProposalResult> proposeToken() {
-        return sessions.proposeBlank();
-    }
-
-    void shareElectionThreads(ElectionThreads ofNode) {
-        electionThreads = ofNode;
-    }
-
-    /** The threads for a new {@link Election}. */
-    ElectionThreads electionThreads() {
-        ElectionThreads shared = electionThreads;
-        if (shared != null) {
-            return shared;
-        }
-        ElectionThreads own = ElectionThreads.ofReplica(engine.status().node());
-        ownElectionThreads.removeIf(ElectionThreads::isUnused);
-        ownElectionThreads.add(own);
-        return own;
-    }
+    public abstract Optional<String> writeProblem();
 
     /** The status of the links to all peers. */
-    public List<PeerLink> links() {
-        return transport.links();
-    }
+    public abstract List<PeerLink> links();
 
     /**
      * As {@link Storage#timeSyncs}, for a replica with a storage of its own. Internal.
      *
      * @hidden
      */
-    public void timeSyncs(LongConsumer listener) {
-        group.timeSyncs(listener);
-    }
+    public abstract void timeSyncs(LongConsumer listener);
 
     /** The operations on this replica's group: its members, its leader, its engine and more. */
-    public GroupAdmin admin() {
-        return group.admin();
-    }
+    public abstract GroupAdmin admin();
 
     /** The lasting problems that this replica knows of, and that need a person. Never blocks. */
-    public List<Concern> concerns() {
-        return group.concerns();
-    }
+    public abstract List<Concern> concerns();
 
     /**
      * The versions of the members' state machines, as far as this replica has applied the log.
      * Never blocks.
      */
-    public MemberVersions versions() {
-        return sessions.versions();
-    }
+    public abstract MemberVersions versions();
 
     /**
      * The engine, for its status and its events. Listeners run on callback threads, but the stages
      * of its methods complete on its own.
      */
-    public ConsensusEngine engine() {
-        return engine;
-    }
+    public abstract ConsensusEngine engine();
 
     /**
      * Transfers leadership if this replica leads, gives submitted commands a moment to complete,
@@ -496,21 +263,5 @@ public final class Replica implements AutoCloseable {
      * Afterwards no thread of this replica is left, unless the application's code still runs on it.
      */
     @Override
-    public void close() {
-        OpenParts.closeAll(
-                this::finishWork,
-                parts,
-                () -> ownElectionThreads.forEach(ElectionThreads::awaitEnd));
-    }
-
-    private void finishWork() {
-        if (parts.areOpen()) {
-            awaitBriefly(engine.handOver());
-            awaitBriefly(sessions.drain());
-        }
-    }
-
-    static void awaitBriefly(CompletionStage<?> step) {
-        TimedJoin.orElse(step.handle((done, failure) -> true), CLOSE_STEP_MAX, false);
-    }
+    public abstract void close();
 }

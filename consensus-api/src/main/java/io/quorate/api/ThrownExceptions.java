@@ -1,5 +1,8 @@
 package io.quorate.api;
 
+import java.util.concurrent.CompletionException;
+import java.io.UncheckedIOException;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -87,5 +90,28 @@ final class ThrownExceptions {
             oldest.next();
             oldest.remove();
         }
+    }
+
+    /**
+     * Whether what a command or a timer has thrown may be the trouble of one machine, so that the
+     * members must compare what they have met. Anything else is a rejection at once.
+     */
+    static boolean mayBeLocal(Throwable thrown) {
+        return thrown instanceof Error
+                || thrown instanceof IOException
+                || thrown instanceof UncheckedIOException
+                || thrown instanceof InterruptedException;
+    }
+
+    /** Throws an {@link Error}. Any other throwable counts as an exception, whatever it extends. */
+    static void rethrowIfError(Throwable thrown) {
+        if (thrown instanceof Error error) {
+            throw error;
+        }
+    }
+
+    static RuntimeException unchecked(Throwable thrown) {
+        rethrowIfError(thrown);
+        return thrown instanceof RuntimeException known ? known : new CompletionException(thrown);
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.api;
 
-import io.quorate.runtime.application.ApplicationCode;
+import io.quorate.api.internal.SpoolFolder;
 import io.quorate.api.internal.CommandBoundary;
 import io.quorate.api.internal.Shortage;
 import java.io.DataOutputStream;
@@ -151,7 +151,7 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
             if (here != null) {
                 throw TransactionalStateMachine.<RuntimeException>undeclared(e);
             }
-            throw ApplicationCode.unchecked(e);
+            throw ThrownExceptions.unchecked(e);
         }
     }
 
@@ -173,7 +173,7 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
         } catch (IOException e) {
             throw queryFailed(e);
         } catch (Exception e) {
-            throw ApplicationCode.unchecked(e);
+            throw ThrownExceptions.unchecked(e);
         }
     }
 
@@ -332,7 +332,7 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
                 HeapReserve.releaseAfter(e);
                 // First, since the application may only have passed on a failure of the disk.
                 boolean isBatchLeft = store.undoCommand();
-                if (ApplicationCode.mayBeLocal(e)) {
+                if (ThrownExceptions.mayBeLocal(e)) {
                     throw blame(decision, e);
                 }
                 if (!isBatchLeft) {
@@ -503,10 +503,10 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
         unwrittenRows.clear();
     }
 
-    private <V> V betweenBatches(ApplicationCode.IoSupplier<V> call) {
+    private <V> V betweenBatches(SpoolFolder.Call<V, IOException> call) {
         requireNoBatch();
         try {
-            return call.get();
+            return call.run();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,6 +1,5 @@
 package io.quorate.api;
 
-import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.api.internal.CommandBoundary;
 import io.quorate.api.internal.Spool;
 import java.io.DataInputStream;
@@ -112,7 +111,7 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
                 onGroupTimer(name);
             } catch (Throwable e) {
                 HeapReserve.releaseAfter(e);
-                if (ApplicationCode.mayBeLocal(e)) {
+                if (ThrownExceptions.mayBeLocal(e)) {
                     throw blame(null, e);
                 }
                 ThrownExceptions.log("the timer '" + name + "'", e);
@@ -169,7 +168,7 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
             result = execute(command);
         } catch (Throwable e) {
             HeapReserve.releaseAfter(e);
-            if (ApplicationCode.mayBeLocal(e)) {
+            if (ThrownExceptions.mayBeLocal(e)) {
                 throw blame(decision, e);
             }
             return rejection(decision, e);

@@ -18,7 +18,7 @@ class MistakesTest {
 
     private static final Path TABLE = Path.of("MISTAKES.md");
     private static final List<Path> TESTS =
-            List.of(Path.of("src/test/java"), Path.of("../runtime/consensus-runtime/src/test/java"));
+            List.of(Path.of("src/test/java"), Path.of("../runtime/consensus-host/src/test/java"), Path.of("../runtime/consensus-storage/src/test/java"), Path.of("../runtime/consensus-runtime/src/test/java"));
     private static final Pattern NAME = Pattern.compile("`(\\w+)#(\\w+)`");
     private static final int MISTAKES = 71;
 

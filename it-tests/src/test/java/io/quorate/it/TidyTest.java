@@ -71,7 +71,7 @@ class TidyTest {
         assertThat(
                         linesWith(
                                 name ->
-                                        name.startsWith("runtime/consensus-runtime/src/main")
+                                        name.matches("runtime/consensus-(host|storage|runtime)/src/main/.*")
                                                 && !name.endsWith("/EventLog.java"),
                                 line ->
                                         PROTOCOL_WORD.matcher(line).find()

@@ -25,7 +25,7 @@ public final class ReservedGroups {
     public static final int RELAY = 10;
 
     /** The repair of damaged files. Reserved on every transport, as are all higher numbers. */
-    public static final int REPAIR = 1 << 16;
+    public static final int REPAIR = ReplicaNode.GROUP_MAX + 1;
 
     /** The commands that a replica forwards for {@link Replica#submit}, and their results. */
     public static final int SUBMIT = REPAIR + 1;

@@ -31,7 +31,7 @@ public final class ThreadSet {
     }
 
     /** For a set that outlives its creator, whose class loader it must not keep. */
-    ThreadSet(@Nullable ClassLoader loader) {
+    public ThreadSet(@Nullable ClassLoader loader) {
         this.loader = loader;
     }
 

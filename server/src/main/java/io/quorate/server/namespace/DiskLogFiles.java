@@ -1,11 +1,11 @@
 package io.quorate.server.namespace;
 
+import io.quorate.runtime.node.NodePlan;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.Member;
 import io.quorate.api.NodeLimits;
 import io.quorate.api.Providers;
 import io.quorate.api.ReplicaNode;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.SubmitLimits;
@@ -50,12 +50,12 @@ record DiskLogFiles(NodeConfig config, HistoryGate transport) implements LogFile
                         to -> LOG.warn("node {} keeps its old replicas in {}", config.self(), to));
     }
 
-    private ReplicaRuntime.NodePlan plan() {
+    private NodePlan plan() {
         Member self = NestedNode.voter(config.self());
         // A thread for each replica that applies, since a command cannot be interrupted.
         NodeLimits usual = NodeLimits.DEFAULT.withApplyThreads(ReplicaNode.GROUP_MAX);
         StorageProvider wal = Providers.storages().named("wal");
-        return new ReplicaRuntime.NodePlan(
+        return new NodePlan(
                 config.cluster(),
                 self,
                 List.of(self),

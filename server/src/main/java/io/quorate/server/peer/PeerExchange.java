@@ -1,11 +1,11 @@
 package io.quorate.server.peer;
 
+import io.quorate.runtime.peer.Founder;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.kv.KvException;
@@ -157,7 +157,7 @@ public final class PeerExchange implements NodeService {
         boolean settled = false;
         try {
             // Without a history, no poll gets through, and the short ones would be used up.
-            if (transport instanceof ReplicaRuntime.Founder node && !node.isFounded()) {
+            if (transport instanceof Founder node && !node.isFounded()) {
                 return;
             }
             List<PeerLink> links = transport.links();

@@ -1,25 +1,13 @@
 package io.quorate.api;
 
-import io.quorate.support.tls.TlsFile;
 import io.quorate.support.QuorumRule;
-import io.quorate.support.tls.Der;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
-import io.quorate.fuzz.Scratch;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.PublicKey;
-import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** The notations of settings, and the files of keys and certificates. */
@@ -113,59 +101,5 @@ public final class ApiParsers {
                                     rule.canDecide(up),
                                     rule.bearableLosses(up)));
                 });
-    }
-
-    /** Only the wrappers of keys and certificates are ours; the JDK parses what is in them. */
-    public static Parser tlsFiles() {
-        PublicKey wanted = Parser.unrefused(ApiParsers::publicKey);
-        return Parser.of(
-                        ApiParsers::keysAndCertificates,
-                        input -> {
-                            TlsFile file = new TlsFile(Scratch.file("tls", input));
-                            return List.of(
-                                    file.insteadOfKey(),
-                                    file.insteadOfCertificate(),
-                                    file.certificates(),
-                                    file.keys(wanted));
-                        })
-                .refusingWith(IOException.class)
-                .withExtremes(Bytes.utf8("-----BEGIN CERTIFICATE-----" + "A".repeat(100_000)))
-                .withDamagedMax(1_000);
-    }
-
-    private static PublicKey publicKey() throws GeneralSecurityException {
-        byte[] encoded = Parts.hex("302a300506032b656e032100" + "09".repeat(32)).toByteArray();
-        return KeyFactory.getInstance("X25519").generatePublic(new X509EncodedKeySpec(encoded));
-    }
-
-    private static List<Bytes> keysAndCertificates() {
-        Der one = Der.integer(1);
-        Der octets = new Der(Der.OCTETS, new byte[130]);
-        Map<String, Der> labelled =
-                new TreeMap<>(
-                        Map.of(
-                                "PRIVATE KEY",
-                                Der.sequence(one, Der.sequence(), octets),
-                                "RSA PRIVATE KEY",
-                                Der.sequence(one, one, one),
-                                "EC PRIVATE KEY",
-                                Der.sequence(one, octets),
-                                "CERTIFICATE",
-                                Der.sequence(
-                                        Der.sequence(),
-                                        Der.sequence(),
-                                        new Der(Der.BITS, new byte[1]))));
-        List<Bytes> seeds = new ArrayList<>();
-        labelled.forEach((label, der) -> {
-            seeds.add(Bytes.wrap(der.encoded()));
-            seeds.add(
-                    Bytes.utf8(
-                            "-----BEGIN %s-----\n%s\n-----END %s-----\n"
-                                    .formatted(
-                                            label,
-                                            Base64.getEncoder().encodeToString(der.encoded()),
-                                            label)));
-        });
-        return seeds;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.fuzz;
 
+import io.quorate.support.tls.TlsParsers;
 import io.quorate.admin.access.UsersParser;
 import io.quorate.api.ApiParsers;
 import io.quorate.cli.command.OptionParsers;
@@ -23,7 +24,7 @@ class ConfigsFuzzTest extends CombinedTarget {
                         'u',
                         UsersParser.files(),
                         'k',
-                        ApiParsers.tlsFiles(),
+                        TlsParsers.tlsFiles(),
                         'a',
                         ApiParsers.addresses(),
                         'v',

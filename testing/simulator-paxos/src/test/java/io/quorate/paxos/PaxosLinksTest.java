@@ -191,7 +191,7 @@ class PaxosLinksTest {
         Path source =
                 Path.of(
                                 file.startsWith("host/")
-                                        ? "../../runtime/consensus-runtime/src/main/java/io/quorate/runtime"
+                                        ? "../../runtime/consensus-host/src/main/java/io/quorate/runtime"
                                         : "../../consensus-paxos/src/main/java/io/quorate/paxos")
                         .resolve(file + ".java");
         Method world =

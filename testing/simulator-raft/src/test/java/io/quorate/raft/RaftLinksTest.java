@@ -217,7 +217,7 @@ class RaftLinksTest {
         Path source =
                 Path.of(
                                 !file.startsWith("core/")
-                                        ? "../../runtime/consensus-runtime/src/main/java/io/quorate/runtime"
+                                        ? "../../runtime/consensus-host/src/main/java/io/quorate/runtime"
                                         : "../../consensus-raft/src/main/java/io/quorate/raft")
                         .resolve(file + ".java");
         Method world =

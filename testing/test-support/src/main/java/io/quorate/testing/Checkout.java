@@ -47,6 +47,19 @@ public final class Checkout {
         return modules;
     }
 
+    /**
+     * Finds a source of the product, in whichever module it lies.
+     *
+     * @param file its path below {@code src/main/java}
+     */
+    public static Path source(Path file) {
+        return modules().values().stream()
+                .map(module -> module.resolve("src/main/java").resolve(file))
+                .filter(Files::exists)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no module has " + file));
+    }
+
     private static String pomIn(Path folder) {
         try {
             return Files.readString(folder.resolve("pom.xml"));

@@ -32,7 +32,7 @@ class ChangingEnginesTest {
     private static final MistakeSearch SEARCH =
             new MistakeSearch(
                     ChangingEnginesTest.class,
-                    Path.of("../../runtime/consensus-runtime/src/main/java/io/quorate/runtime/generation"),
+                    Path.of("runtime/generation"),
                     Integer.getInteger("quorate.planted.worlds", 2_000));
 
     @Test

@@ -28,7 +28,7 @@ class EtcdWorldsTest {
     private static final MistakeSearch SEARCH =
             new MistakeSearch(
                     EtcdWorldsTest.class,
-                    Path.of("../../kv-protocols/kv-etcd/src/main/java/io/quorate/kv/etcd"),
+                    Path.of("kv/etcd"),
                     300,
                     List.of(
                             "io.quorate.kv.etcd.program.",

@@ -25,7 +25,7 @@ class FailureWorldsTest {
     private static final MistakeSearch SEARCH =
             new MistakeSearch(
                     FailureWorldsTest.class,
-                    Path.of("../../runtime/consensus-runtime/src/main/java/io/quorate/runtime"),
+                    Path.of("runtime"),
                     2_000);
 
     static final List<PlantedMistake> MISTAKES =

@@ -26,7 +26,7 @@ class GroupSimulationTest {
     private static final MistakeSearch SEARCH =
             new MistakeSearch(
                     GroupSimulationTest.class,
-                    Path.of("../../runtime/consensus-runtime/src/main/java/io/quorate/runtime"),
+                    Path.of("runtime"),
                     300);
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.simulation;
 
+import io.quorate.testing.Checkout;
 import io.quorate.testing.mutant.KnownSeeds;
 import io.quorate.testing.mutant.MutantClassLoader;
 import java.io.IOException;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Assumptions;
 /**
  * Plants the mistakes of a test, and searches for worlds that show them.
  *
- * @param sources the folder in which the mistakes name their files
+ * @param sources the package below {@code io/quorate} in which the mistakes name their files
  * @param worlds how many worlds a search may try
  * @param reloaded the prefixes of the changed packages and of those that use them
  */
@@ -54,7 +55,7 @@ record MistakeSearch(Class<?> test, Path sources, int worlds, List<String> reloa
     MistakeSearch inTheApi() {
         return new MistakeSearch(
                 test,
-                Path.of("../../consensus-api/src/main/java/io/quorate/api"),
+                Path.of("api"),
                 worlds,
                 List.of("io.quorate."));
     }
@@ -63,7 +64,7 @@ record MistakeSearch(Class<?> test, Path sources, int worlds, List<String> reloa
      * Plants a mistake. If it is skipped, the test ends here, once it is known to fit its source.
      */
     MutantClassLoader plant(PlantedMistake mistake) throws IOException {
-        Path source = sources.resolve(mistake.file() + ".java");
+        Path source = Checkout.source(Path.of("io/quorate").resolve(sources).resolve(mistake.file() + ".java"));
         if (mistake.isSkipped()) {
             MutantClassLoader.mutate(source, mistake.right(), mistake.wrong());
             Assumptions.abort("-Psoak searches for it");

@@ -31,7 +31,7 @@ class NamespaceOperationsTest {
     private static final MistakeSearch SEARCH =
             new MistakeSearch(
                     NamespaceOperationsTest.class,
-                    Path.of("../.."),
+                    Path.of(""),
                     20,
                     List.of("io.quorate.paxos.", "io.quorate.server.", "io.quorate.simulation."));
 
@@ -107,14 +107,14 @@ class NamespaceOperationsTest {
         return Stream.of(
                 arguments(
                         in(
-                                        "server/src/main/java/io/quorate/server/program/ClusterPrograms",
+                                        "server/program/ClusterPrograms",
                                         "a namespace begins a version that other nodes lack")
                                 .was("ofDefault.mayCall(version, nodes.get())")
                                 .is("true"),
                         "FOLLOWER_DOWN"),
                 arguments(
                         in(
-                                        "consensus-paxos/src/main/java/io/quorate/paxos/core/Proposer",
+                                        "paxos/core/Proposer",
                                         "a leader with a hung disk stays during a move")
                                 .was("if (mustLeave")
                                 .is("if (mustLeave && acceptor.isBacklogged()"),

@@ -26,19 +26,18 @@ class NamespaceSimulationTest {
 
     private static final int WORLDS = WorldRange.size("quorate.namespace.worlds", 3, 2_000);
 
-    private static final String RUNTIME = "runtime/consensus-runtime/src/main/java/io/quorate/runtime/";
-    private static final String STEP = RUNTIME + "placement/MoveStep";
-    private static final String MOVER = RUNTIME + "placement/ReplicaMover";
-    private static final String SERVER = "server/src/main/java/io/quorate/server/";
+    private static final String RUNTIME = "runtime/";
+    private static final String STEP = "server/placement/moves/MoveStep";
+    private static final String MOVER = "server/placement/moves/ReplicaMover";
+    private static final String SERVER = "server/";
 
     private static final MistakeSearch SEARCH =
             new MistakeSearch(
                     NamespaceSimulationTest.class,
-                    Path.of("../.."),
+                    Path.of(""),
                     100,
                     List.of(
                             "io.quorate.runtime.node.",
-                            "io.quorate.runtime.placement.",
                             "io.quorate.server.",
                             "io.quorate.simulation.server.",
                             "io.quorate.simulation.groups.",

@@ -21,7 +21,7 @@ class OverloadSimulationTest {
     private static final MistakeSearch SEARCH =
             new MistakeSearch(
                     OverloadSimulationTest.class,
-                    Path.of("../../runtime/consensus-runtime/src/main/java/io/quorate/runtime"),
+                    Path.of("runtime"),
                     40);
 
     @Test

@@ -30,7 +30,7 @@ class PeopleSimulationTest {
     private static final MistakeSearch SEARCH =
             new MistakeSearch(
                     PeopleSimulationTest.class,
-                    Path.of("../../runtime/consensus-runtime/src/main/java/io/quorate/runtime"),
+                    Path.of("runtime"),
                     Integer.getInteger("quorate.planted.worlds", 300));
 
     private static final List<Act> ALL = List.of(Act.values());

@@ -23,9 +23,9 @@ class PressureWorldsTest {
 
     private static final int CROWDS = WorldRange.size("quorate.sim.worlds", 3, 60);
     private static final int WORLDS = WorldRange.size("quorate.remote.worlds", 4, 100);
-    private static final String RUNTIME = "runtime/consensus-runtime/src/main/java/io/quorate/runtime/";
+    private static final String RUNTIME = "runtime/";
     private static final MistakeSearch SEARCH =
-            new MistakeSearch(PressureWorldsTest.class, Path.of("../.."), 12).withTheClient();
+            new MistakeSearch(PressureWorldsTest.class, Path.of(""), 12).withTheClient();
 
     @Test
     @Seeded

@@ -32,7 +32,7 @@ class RejoinSimulationTest {
     private static final MistakeSearch SEARCH =
             new MistakeSearch(
                     RejoinSimulationTest.class,
-                    Path.of("../../runtime/consensus-runtime/src/main/java/io/quorate/runtime"),
+                    Path.of("runtime"),
                     Integer.getInteger("quorate.planted.worlds", 300));
 
     @Test

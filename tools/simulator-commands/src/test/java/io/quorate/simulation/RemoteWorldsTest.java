@@ -23,10 +23,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RemoteWorldsTest {
 
     private static final int WORLDS = WorldRange.size("quorate.remote.worlds", 8, 100);
-    private static final String CLIENT = "addons/consensus-client/src/main/java/io/quorate/client/group/";
-    private static final String RUNTIME = "runtime/consensus-runtime/src/main/java/io/quorate/runtime/";
+    private static final String CLIENT = "client/group/";
+    private static final String RUNTIME = "runtime/";
     private static final MistakeSearch SEARCH =
-            new MistakeSearch(RemoteWorldsTest.class, Path.of("../.."), 300).withTheClient();
+            new MistakeSearch(RemoteWorldsTest.class, Path.of(""), 300).withTheClient();
 
     @Test
     @Seeded

@@ -20,16 +20,16 @@ class RepairMistakesTest {
 
     /** The rarest mistake can take more than a thousand worlds. */
     private static final MistakeSearch SEARCH =
-            new MistakeSearch(RepairMistakesTest.class, Path.of("../.."), 10_000);
+            new MistakeSearch(RepairMistakesTest.class, Path.of(""), 10_000);
 
     private static final String STORAGE =
-            "runtime/consensus-runtime/src/main/java/io/quorate/runtime/storage/";
+            "runtime/storage/";
     private static final String REPAIR =
-            "runtime/consensus-runtime/src/main/java/io/quorate/runtime/repair/";
+            "runtime/repair/";
     private static final String RAFT =
-            "consensus-raft/src/main/java/io/quorate/raft/core/RaftLogFormat";
+            "raft/core/RaftLogFormat";
     private static final String PAXOS =
-            "consensus-paxos/src/main/java/io/quorate/paxos/core/PaxosLogFormat";
+            "paxos/core/PaxosLogFormat";
 
     static final List<PlantedMistake> MISTAKES =
             List.of(

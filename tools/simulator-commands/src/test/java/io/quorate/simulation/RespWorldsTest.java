@@ -43,9 +43,9 @@ class RespWorldsTest {
                     "io.quorate.server.",
                     "io.quorate.simulation.");
 
-    private static final String RESP = "kv-protocols/kv-resp/src/main/java/io/quorate/kv/resp/";
-    private static final String CALLS = "kv-protocols/kv-protocol/src/main/java/io/quorate/kv/protocol/batch/";
-    private static final String STATE = "kv-storage-api/src/main/java/io/quorate/kv/state/";
+    private static final String RESP = "kv/resp/";
+    private static final String CALLS = "kv/protocol/batch/";
+    private static final String STATE = "kv/state/";
 
     static final List<PlantedMistake> IN_THE_PROGRAM =
             List.of(
@@ -278,7 +278,7 @@ class RespWorldsTest {
     private static void find(PlantedMistake mistake, Class<?> worlds) throws Exception {
         List<String> reloaded =
                 mistake.file().startsWith(STATE) ? ABOVE_THE_STATE : ABOVE_THE_SERVER;
-        new MistakeSearch(RespWorldsTest.class, Path.of("../.."), SEARCHED_WORLDS, reloaded)
+        new MistakeSearch(RespWorldsTest.class, Path.of(""), SEARCHED_WORLDS, reloaded)
                 .find(mistake, worlds);
     }
 }

@@ -59,7 +59,7 @@ class ServerWorldsTest {
     void plantedMistakeInForwardingIsFound() throws Exception {
         PlantedMistake mistake =
                 in(
-                                "server/src/main/java/io/quorate/server/forward/ForwardingService",
+                                "server/forward/ForwardingService",
                                 "a write without an answer counts as refused")
                         .was("if (mayHaveWritten) {")
                         .is("if (false) {");
@@ -71,7 +71,7 @@ class ServerWorldsTest {
     void forwardedCallThatRunsForEachCopyIsFound() throws Exception {
         PlantedMistake mistake =
                 in(
-                                "runtime/consensus-runtime/src/main/java/io/quorate/runtime/forward/ForwardedCalls",
+                                "server/forward/ForwardedCalls",
                                 "a served call is not remembered")
                         .was("known.put(number, Served.RUNNING);")
                         .is("");
@@ -85,7 +85,7 @@ class ServerWorldsTest {
                         "io.quorate.runtime.forward.",
                         "io.quorate.server.",
                         "io.quorate.simulation.");
-        return new MistakeSearch(ServerWorldsTest.class, Path.of("../.."), 100, reloaded)
+        return new MistakeSearch(ServerWorldsTest.class, Path.of(""), 100, reloaded)
                 .find(mistake, ServerWorlds.class)
                 .rule();
     }

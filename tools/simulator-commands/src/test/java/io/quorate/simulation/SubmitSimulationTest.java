@@ -23,7 +23,7 @@ class SubmitSimulationTest {
     private static final MistakeSearch SEARCH =
             new MistakeSearch(
                     SubmitSimulationTest.class,
-                    Path.of("../../runtime/consensus-runtime/src/main/java/io/quorate/runtime/session"),
+                    Path.of("runtime/session"),
                     1_000);
 
     @Test

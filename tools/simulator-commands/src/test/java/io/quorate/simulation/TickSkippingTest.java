@@ -28,7 +28,7 @@ class TickSkippingTest {
     private static final MistakeSearch SEARCH =
             new MistakeSearch(
                     TickSkippingTest.class,
-                    Path.of("../../runtime/consensus-runtime/src/main/java/io/quorate/runtime"),
+                    Path.of("runtime"),
                     300);
 
     @ParameterizedTest

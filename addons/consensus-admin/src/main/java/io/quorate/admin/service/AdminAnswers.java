@@ -1,5 +1,6 @@
 package io.quorate.admin.service;
 
+import io.quorate.runtime.peer.Founder;
 import io.quorate.admin.v1.ChangeEngineRequest;
 import io.quorate.admin.v1.ChangeMembersReply;
 import io.quorate.admin.v1.ChangeMembersRequest;
@@ -19,7 +20,6 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.Generation;
@@ -189,7 +189,7 @@ public final class AdminAnswers {
         if (request.getNode() != 0 && request.getNode() != self()) {
             throw invalid("this is node " + self() + ", and not node " + request.getNode());
         }
-        if (!(group.context().transport() instanceof ReplicaRuntime.Founder founder)) {
+        if (!(group.context().transport() instanceof Founder founder)) {
             throw invalid("node " + self() + " runs alone, and has no cluster to bootstrap");
         }
         boolean hasHistory = founder.isFounded();

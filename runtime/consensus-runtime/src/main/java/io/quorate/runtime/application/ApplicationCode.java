@@ -1,8 +1,8 @@
 package io.quorate.runtime.application;
 
+import io.quorate.api.TypedAccess;
 import io.quorate.api.StateMachine;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -56,29 +56,6 @@ public final class ApplicationCode {
         return new ApplicationCode();
     }
 
-    /**
-     * Whether what a command or a timer has thrown may be the trouble of one machine, so that the
-     * members must compare what they have met. Anything else is a rejection at once.
-     */
-    static boolean mayBeLocal(Throwable thrown) {
-        return thrown instanceof Error
-                || thrown instanceof IOException
-                || thrown instanceof UncheckedIOException
-                || thrown instanceof InterruptedException;
-    }
-
-    /** Throws an {@link Error}. Any other throwable counts as an exception, whatever it extends. */
-    static void rethrowIfError(Throwable thrown) {
-        if (thrown instanceof Error error) {
-            throw error;
-        }
-    }
-
-    static RuntimeException unchecked(Throwable thrown) {
-        rethrowIfError(thrown);
-        return thrown instanceof RuntimeException known ? known : new CompletionException(thrown);
-    }
-
     /** The state machine with all its calls, and those of its snapshots, behind this boundary. */
     public StateMachine wrap(StateMachine state) {
         return new ApplicationStateMachine(state, this);
@@ -89,7 +66,7 @@ public final class ApplicationCode {
         try {
             return code.get();
         } catch (Throwable e) {
-            throw unchecked(e);
+            throw TypedAccess.unchecked(e);
         } finally {
             setLoader(outer);
         }
@@ -100,7 +77,7 @@ public final class ApplicationCode {
         try {
             code.run();
         } catch (Throwable e) {
-            throw unchecked(e);
+            throw TypedAccess.unchecked(e);
         } finally {
             setLoader(outer);
         }
@@ -120,7 +97,7 @@ public final class ApplicationCode {
         } catch (IOException e) {
             throw e;
         } catch (Throwable e) {
-            throw unchecked(e);
+            throw TypedAccess.unchecked(e);
         } finally {
             setLoader(outer);
         }
@@ -140,7 +117,7 @@ public final class ApplicationCode {
      * Runs a query. An interrupt that it leaves behind is cleared, since it would hit whatever runs
      * next on the replica's thread.
      */
-    <T> T runQuery(Supplier<T> query) {
+    public <T> T runQuery(Supplier<T> query) {
         boolean wasInterrupted = Thread.currentThread().isInterrupted();
         try {
             return get(query);
@@ -150,7 +127,7 @@ public final class ApplicationCode {
     }
 
     /** As {@link #runQuery}, while the caller holds the lock of the state. */
-    <T> T runLockingQuery(Supplier<T> query) {
+    public <T> T runLockingQuery(Supplier<T> query) {
         lockingQuery.setRelease(new LockingQuery());
         try {
             return runQuery(query);
@@ -166,12 +143,12 @@ public final class ApplicationCode {
     }
 
     /** The query that has locked the state, if it is blocked; else null. */
-    @Nullable LockingQuery waitingQuery() {
+    public @Nullable LockingQuery waitingQuery() {
         LockingQuery running = lockingQuery.get();
         return running != null && running.isWaiting() ? running : null;
     }
 
-    boolean isRunning(LockingQuery query) {
+    public boolean isRunning(LockingQuery query) {
         return query.equals(lockingQuery.get());
     }
 

@@ -1,8 +1,8 @@
 package io.quorate.runtime.application;
 
+import io.quorate.api.TypedAccess;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.StateMachine;
-import io.quorate.api.SaveStream;
 import io.quorate.api.Decision;
 import io.quorate.api.Checkpoint;
 import io.quorate.api.Bytes;
@@ -62,7 +62,7 @@ final class ApplicationStateMachine implements StateMachine {
 
         @Override
         public void writeTo(OutputStream out) throws IOException {
-            code.runIo(() -> SaveStream.save(state::writeTo, out));
+            code.runIo(() -> TypedAccess.save(state, out));
         }
 
         @Override

@@ -1,7 +1,7 @@
 package io.quorate.runtime.application;
 
 /** One run of a query, during which the replica applies no command and serves no read. */
-final class LockingQuery {
+public final class LockingQuery {
     private final Thread thread = Thread.currentThread();
 
     boolean runsHere() {
@@ -14,7 +14,7 @@ final class LockingQuery {
     }
 
     /** The failure for a call that this query holds up. Its cause shows where the query is. */
-    IllegalStateException deadlock() {
+    public IllegalStateException deadlock() {
         Throwable stack = new Throwable("the stack of the query, on thread " + thread.getName());
         stack.setStackTrace(thread.getStackTrace());
         return new IllegalStateException(

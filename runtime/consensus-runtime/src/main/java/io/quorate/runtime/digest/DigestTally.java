@@ -16,7 +16,7 @@ import java.util.function.Function;
  * @param digests the digests of those voters that have one, in no particular order
  * @param <D> what is compared
  */
-record DigestTally<D>(int voters, List<D> digests) {
+public record DigestTally<D>(int voters, List<D> digests) {
 
     static <D> DigestTally<D> of(Collection<NodeId> voters, Function<NodeId, Optional<D>> digest) {
         List<D> digests = new ArrayList<>();
@@ -25,14 +25,14 @@ record DigestTally<D>(int voters, List<D> digests) {
     }
 
     /** The digest that more than half of all voters have, if there is one. */
-    Optional<D> majority() {
+    public Optional<D> majority() {
         return digests.stream()
                 .filter(digest -> Collections.frequency(digests, digest) > voters / 2)
                 .findFirst();
     }
 
     /** Whether all voters have a digest, but no majority has the same one. */
-    boolean isSplit() {
+    public boolean isSplit() {
         return digests.size() == voters && majority().isEmpty();
     }
 }

@@ -10,4 +10,4 @@ import io.quorate.api.Bytes;
  *     order, so a hash table's order of iteration does not change it
  * @param exact the SHA-256 of the bytes
  */
-record Fingerprint(boolean isCanonical, Bytes digest, Bytes exact) {}
+public record Fingerprint(boolean isCanonical, Bytes digest, Bytes exact) {}

@@ -10,11 +10,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /** Hashes the bytes of one state. Used by one thread, except for {@link #cancel}. */
-final class StateHash {
+public final class StateHash {
     private static final int BUFFER_BYTES = 1 << 13;
 
     /** Writes a state. */
-    interface Source {
+    public interface Source {
         void writeTo(OutputStream out) throws IOException;
     }
 
@@ -30,11 +30,11 @@ final class StateHash {
     /**
      * @param isCanonical whether equal states write equal bytes
      */
-    StateHash(boolean isCanonical) {
+    public StateHash(boolean isCanonical) {
         this.isCanonical = isCanonical;
     }
 
-    Fingerprint of(Source state) throws IOException {
+    public Fingerprint of(Source state) throws IOException {
         OutputStream out = new BufferedOutputStream(new Sink(), BUFFER_BYTES);
         state.writeTo(Progress.counted(out));
         out.flush();

@@ -8,7 +8,6 @@ import io.quorate.api.EncodedResult;
 import io.quorate.api.FeedEvent;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.FeedSource;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.position.ReplicaPositions;
@@ -177,7 +176,7 @@ public final class Feed implements ReplicaPositions.Listener {
             FeedPlace after,
             Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber,
             Executor executor,
-            ReplicaRuntime.Positions positions) {
+            ReplicaPositions positions) {
         FeedSubscription subscription =
                 new FeedSubscription(ring, positions, subscriber, executor, subscriptions::remove);
         subscriptions.add(subscription);

@@ -1,5 +1,6 @@
 package io.quorate.runtime.feed;
 
+import io.quorate.runtime.position.ReplicaPositions;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.FeedEvent;
@@ -7,7 +8,6 @@ import io.quorate.api.FeedPlace;
 import io.quorate.api.PlaceGoneException;
 import io.quorate.api.Position;
 import io.quorate.api.ReadResult;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.support.SerialSubscription;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
@@ -22,7 +22,7 @@ final class FeedSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes>>
     private static final Logger LOG = LoggerFactory.getLogger(FeedSubscription.class);
 
     private final FeedRing ring;
-    private final ReplicaRuntime.Positions positions;
+    private final ReplicaPositions positions;
 
     private final Consumer<FeedSubscription> onEnd;
 
@@ -33,7 +33,7 @@ final class FeedSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes>>
 
     FeedSubscription(
             FeedRing ring,
-            ReplicaRuntime.Positions positions,
+            ReplicaPositions positions,
             Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber,
             Executor executor,
             Consumer<FeedSubscription> onEnd) {

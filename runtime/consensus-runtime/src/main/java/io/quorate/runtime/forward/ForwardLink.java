@@ -114,7 +114,7 @@ public final class ForwardLink {
     }
 
     /** Sets who gets the items that the transport has refused, with the node they were for. */
-    void onUnsent(Receiver receiver) {
+    public void onUnsent(Receiver receiver) {
         ofUnsent = receiver;
     }
 
@@ -170,7 +170,7 @@ public final class ForwardLink {
     }
 
     /** Sends a run behind the earlier ones on a channel. */
-    void send(Channel channel, NodeId to, Kind kind, Run run) {
+    public void send(Channel channel, NodeId to, Kind kind, Run run) {
         Destination destination = new Destination(to, kind, channel);
         synchronized (unsent) {
             unsent.computeIfAbsent(destination, _ -> new ArrayList<>()).add(run);
@@ -181,7 +181,7 @@ public final class ForwardLink {
     }
 
     /** The channel that an item with a body of this size takes. */
-    Channel channelOf(int bodyBytes) {
+    public Channel channelOf(int bodyBytes) {
         return ITEM_HEADER_BYTES + (long) bodyBytes > sizes.messageBytesMax
                 ? Channel.BULK
                 : Channel.MESSAGES;

@@ -7,7 +7,6 @@ import io.quorate.api.EngineContext;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.StateMachine;
@@ -159,7 +158,7 @@ public final class Group implements AutoCloseable {
     }
 
     /** The group behind what a node or a start of this runtime has returned. */
-    public static Group of(ReplicaRuntime.Group hosted) {
+    public static Group of(OpenGroup hosted) {
         return ((ApplicationAdmin) hosted.admin()).application().group();
     }
 

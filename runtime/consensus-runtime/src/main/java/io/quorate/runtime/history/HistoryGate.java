@@ -1,5 +1,6 @@
 package io.quorate.runtime.history;
 
+import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
@@ -14,7 +15,6 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.support.ReservedGroups;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
@@ -52,7 +52,7 @@ import org.slf4j.LoggerFactory;
  * <p>It refuses the releases before 0.6.0. Those up to 0.3.0 send no hellos, and never pass. A boot
  * of 0.4.0 or 0.5.0 passes until it gives one of the {@link ReleaseSigns}.
  */
-public final class HistoryGate implements ReplicaRuntime.Gate, EngineHold {
+public final class HistoryGate implements GatedTransport, EngineHold {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryGate.class);
 
     /**

@@ -1,7 +1,8 @@
 package io.quorate.runtime.history;
 
+import java.util.function.BiFunction;
+import io.quorate.api.Membership;
 import io.quorate.api.Channel;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
 import io.quorate.support.OpenParts;
@@ -24,13 +25,18 @@ public final class RestoreNotice implements AutoCloseable {
 
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final ReplicaRuntime.ReplicaPlan plan;
     private final StorageContext context;
+    private final Membership members;
+    private final BiFunction<UUID, String, Transport> transports;
     private final OpenParts parts = new OpenParts();
 
-    public RestoreNotice(ReplicaRuntime.ReplicaPlan plan) {
-        this.plan = plan;
-        this.context = plan.storageContext();
+    /**
+     * @param transports creates the replica's transport, given its boot and the name of its engine
+     */
+    public RestoreNotice(StorageContext context, Membership members, BiFunction<UUID, String, Transport> transports) {
+        this.context = context;
+        this.members = members;
+        this.transports = transports;
     }
 
     /** Takes the replica's address, and begins to send. Does nothing while it is sending. */
@@ -39,8 +45,8 @@ public final class RestoreNotice implements AutoCloseable {
             return;
         }
         UUID boot = BootTokens.of(UUID.randomUUID());
-        Transport transport = parts.add(plan.transports().apply(boot, context.engine()));
-        transport.updatePeers(plan.members().members());
+        Transport transport = parts.add(transports.apply(boot, context.engine()));
+        transport.updatePeers(members.members());
         transport.start();
         Hello hello =
                 new Hello(

@@ -1,5 +1,6 @@
 package io.quorate.runtime.node;
 
+import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.Concern;
 import io.quorate.api.FoundingRule;
 import io.quorate.api.Membership;
@@ -26,7 +27,7 @@ final class GroupBootstrap {
     /**
      * What the groups of a node have in common.
      *
-     * @param isUnchallenged see {@link io.quorate.api.ReplicaRuntime.Gate#isUnchallenged}
+     * @param isUnchallenged see {@link GatedTransport#isUnchallenged}
      */
     record Policy(FoundingRule rule, BooleanSupplier isUnchallenged) {}
 

@@ -1,5 +1,7 @@
 package io.quorate.runtime.node;
 
+import io.quorate.runtime.peer.GatedTransport;
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -12,7 +14,6 @@ import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeStatus;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ReplicaNode;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportChangeStatus;
@@ -55,11 +56,11 @@ import org.slf4j.LoggerFactory;
  * A node with many groups, on a given storage, transport and environment. It adds, opens and
  * removes groups; {@link NodeLoop} does the rest. Thread-safe.
  */
-public final class GroupNode implements ReplicaRuntime.Node {
+public final class GroupNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupNode.class);
 
     private final SharedParts node;
-    private final ReplicaRuntime.Gate gate;
+    private final GatedTransport gate;
     private final GroupEngineSettings settings;
     private final PendingRestores restores;
     private final NodeLoop loop;
@@ -81,10 +82,10 @@ public final class GroupNode implements ReplicaRuntime.Node {
     private boolean isClosed;
 
     private GroupNode(
-            ReplicaRuntime.NodePlan plan,
+            NodePlan plan,
             NodeEnvironment environment,
             SharedStorage storage,
-            ReplicaRuntime.Gate transport) {
+            GatedTransport transport) {
         this.gate = transport;
         Lanes control = environment.lanes().ownLanes("heartbeats");
         this.node =
@@ -128,11 +129,11 @@ public final class GroupNode implements ReplicaRuntime.Node {
      * @param transport presents the {@linkplain BootTokens token} of the storage's boot
      */
     public static GroupNode start(
-            ReplicaRuntime.NodePlan plan,
+            NodePlan plan,
             NodeEnvironment environment,
             SharedStorage storage,
             Transport transport) {
-        ReplicaRuntime.Gate gate =
+        GatedTransport gate =
                 environment.gate(
                         plan, HistoryStore.ofNode(plan.self().id(), storage.storage()), transport);
         try {
@@ -157,8 +158,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
         }
     }
 
-    @Override
-    public ReplicaRuntime.Group add(
+    public OpenGroup add(
             int group,
             List<Member> members,
             String engine,
@@ -200,8 +200,7 @@ public final class GroupNode implements ReplicaRuntime.Node {
         return node.catalog().contents().get(group) != null;
     }
 
-    @Override
-    public ReplicaRuntime.Group open(int group, StateMachine state) {
+    public OpenGroup open(int group, StateMachine state) {
         return changing(
                 group, () -> start(new HostedApplication(plan(group, state, settings.engines()))));
     }
@@ -275,7 +274,11 @@ public final class GroupNode implements ReplicaRuntime.Node {
         node.changes().mark(group.number());
     }
 
-    @Override
+    /**
+     * Starts to repair one damaged log or snapshot of a closed group from its peers, and
+     * returns the future of that repair. Empty if nothing is damaged, or only the snapshot of a
+     * group without peers.
+     */
     public Optional<CompletableFuture<Void>> repairSnapshot(int group) {
         return changing(
                 group,
@@ -305,7 +308,11 @@ public final class GroupNode implements ReplicaRuntime.Node {
         repairs.values().forEach(outcome -> outcome.completeExceptionally(why.asException()));
     }
 
-    @Override
+    /**
+     * Asks to join a group, and completes when this node is a member and stores the group. The
+     * result is a position that was decided by then, up to which the replica must catch up.
+     * Cancelling the result ends the attempt.
+     */
     public CompletableFuture<Long> requestJoin(int group, List<Member> members) {
         return requestJoin(group, members, Map.of());
     }
@@ -359,8 +366,8 @@ public final class GroupNode implements ReplicaRuntime.Node {
                 id -> new NodeMessage.Change(group, id, before.lineage(), change));
     }
 
-    @Override
-    public ReplicaRuntime.Replacement replace(ReplicaRuntime.ReplacementPlan plan) {
+    /** Prepares {@link ReplicaNode#replace}. Only one replacement may be open at a time. */
+    public NodeReplacement replace(ReplacementPlan plan) {
         plan.groups().forEach(this::requireUsable);
         if (plan.lost().equals(node.self())) {
             throw invalid(
@@ -412,7 +419,10 @@ public final class GroupNode implements ReplicaRuntime.Node {
         return joined.position();
     }
 
-    @Override
+    /**
+     * Asks the group's leader to change the members, and completes when it has done so.
+     * Cancelling the result ends the attempt.
+     */
     public CompletableFuture<Void> requestChange(int group, MembershipChange change) {
         requireUsable(group);
         HostedGroup replica = open.get(group);
@@ -440,7 +450,6 @@ public final class GroupNode implements ReplicaRuntime.Node {
      * The replica's own log cannot tell: a leader may send nothing more to a member that it
      * removes.
      */
-    @Override
     public CompletableFuture<Void> requestRemoval(int group) {
         requireUsable(group);
         StoredReplica stored = node.catalog().contents().get(group);
@@ -465,13 +474,13 @@ public final class GroupNode implements ReplicaRuntime.Node {
         }
     }
 
-    @Override
+    /** As {@link #remove}, and lets {@link #add} use the number again. */
     public void destroy(int group) {
         remove(group);
         reusable.add(group);
     }
 
-    @Override
+    /** Deletes a closed replica. */
     public void remove(int group) {
         changing(
                 group,
@@ -526,7 +535,6 @@ public final class GroupNode implements ReplicaRuntime.Node {
         return new ConsensusError.Invalid(problem).asException();
     }
 
-    @Override
     public SortedSet<Integer> groups() {
         return Collections.unmodifiableSortedSet(
                 node.catalog().contents().all().stream()
@@ -534,12 +542,10 @@ public final class GroupNode implements ReplicaRuntime.Node {
                         .collect(Collectors.toCollection(TreeSet::new)));
     }
 
-    @Override
     public boolean hasHosted(int group) {
         return node.catalog().hasHad(group);
     }
 
-    @Override
     public NodeStatus status() {
         List<HostedGroup> groups = openGroups();
         List<EngineStatus> all = groups.stream().map(group -> group.engine().status()).toList();
@@ -561,17 +567,14 @@ public final class GroupNode implements ReplicaRuntime.Node {
         return (int) all.stream().filter(which).count();
     }
 
-    @Override
     public HistoryStatus history() {
         return gate.status();
     }
 
-    @Override
     public Optional<TransportChangeStatus> transportChange() {
         return gate.transportChange();
     }
 
-    @Override
     public List<PeerLink> links() {
         return node.transport().links();
     }

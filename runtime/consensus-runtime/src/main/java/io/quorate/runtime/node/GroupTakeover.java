@@ -10,7 +10,6 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.ReplacementStatus.Failure;
 import io.quorate.api.ReplacementStatus.Reason;
 import io.quorate.api.ReplacementStatus.Step;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.core.CatchUpWatch;
 import io.quorate.runtime.poll.Polls;
@@ -52,7 +51,7 @@ final class GroupTakeover {
     private final GroupNode node;
     private final SharedParts parts;
     private final Member self;
-    private final ReplicaRuntime.ReplacementPlan plan;
+    private final ReplacementPlan plan;
     private final InheritedRoles roles;
     private final LostNode lostNode;
     private final LeaderContact contact;
@@ -77,7 +76,7 @@ final class GroupTakeover {
     GroupTakeover(
             int group,
             GroupNode node,
-            ReplicaRuntime.ReplacementPlan plan,
+            ReplacementPlan plan,
             InheritedRoles roles,
             LostNode lostNode) {
         this.group = group;

@@ -1,5 +1,6 @@
 package io.quorate.runtime.node;
 
+import io.quorate.runtime.peer.Founder;
 import io.quorate.api.Channel;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusException;
@@ -10,7 +11,6 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.support.ReservedGroups;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * The node's transport as one group sees it. Its envelopes travel as {@link GroupFrame}s, and its
  * members are added to those of the other groups.
  */
-final class GroupTransport implements Transport, EngineHold, ReplicaRuntime.Founder {
+final class GroupTransport implements Transport, EngineHold, Founder {
 
     /** Callbacks to the group. */
-    interface Owner extends EngineHold, ReplicaRuntime.Founder {
+    interface Owner extends EngineHold, Founder {
         EngineStatus status();
 
         /** As in the status, but cheap enough for each message. */

@@ -1,11 +1,12 @@
 package io.quorate.runtime.node;
 
+import io.quorate.runtime.peer.GatedTransport;
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.runtime.application.Callbacks;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.ProposalResult;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.runtime.group.ApplicationGroup;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.RemovalWatch;
@@ -16,7 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /** A group of a {@code ReplicaNode}. */
-final class HostedApplication extends HostedGroup implements ReplicaRuntime.Group {
+final class HostedApplication extends HostedGroup implements OpenGroup {
 
     private final ApplicationGroup application;
 
@@ -34,7 +35,7 @@ final class HostedApplication extends HostedGroup implements ReplicaRuntime.Grou
         }
     }
 
-    private ApplicationGroup build(SharedParts node, ReplicaRuntime.Gate gate) {
+    private ApplicationGroup build(SharedParts node, GatedTransport gate) {
         // It also stands for the history of a node that has never met a peer.
         String incarnation = storage().incarnation().toString();
         return builder()

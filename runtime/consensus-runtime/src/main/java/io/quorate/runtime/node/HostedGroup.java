@@ -1,5 +1,6 @@
 package io.quorate.runtime.node;
 
+import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -8,7 +9,6 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
 import io.quorate.support.OpenParts;
@@ -37,7 +37,7 @@ abstract sealed class HostedGroup permits HostedApplication, HostedServerGroup {
     private final Founding founding;
     private final GroupCatalog catalog;
     private final PeerAdmission admission;
-    private final ReplicaRuntime.Gate gate;
+    private final GatedTransport gate;
 
     /** Whether the replica is new, and a quorum by itself. */
     private final boolean decidesAlone;
@@ -66,7 +66,7 @@ abstract sealed class HostedGroup permits HostedApplication, HostedServerGroup {
             Settings ofFirstEngine,
             Engines engines,
             SharedParts node,
-            ReplicaRuntime.Gate gate,
+            GatedTransport gate,
             Consumer<HostedGroup> onClosed) {}
 
     /**

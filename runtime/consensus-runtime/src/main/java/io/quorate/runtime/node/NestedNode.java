@@ -1,12 +1,12 @@
 package io.quorate.runtime.node;
 
+import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.NodeStatus;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.support.ReservedGroups;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Storage;
@@ -157,7 +157,7 @@ public final class NestedNode implements AutoCloseable {
     }
 
     /** What a plan's {@code transports} must be, given the transport of the replica beside it. */
-    public static BiFunction<UUID, String, Transport> transportsOn(ReplicaRuntime.Gate outer) {
+    public static BiFunction<UUID, String, Transport> transportsOn(GatedTransport outer) {
         return (boot, engine) -> new NestedTransport(outer, boot);
     }
 
@@ -167,13 +167,13 @@ public final class NestedNode implements AutoCloseable {
     }
 
     /** Starts a node on real files and threads, after any repair. */
-    public static NestedNode start(ReplicaRuntime.NodePlan plan, LogCheck check) {
+    public static NestedNode start(NodePlan plan, LogCheck check) {
         return new NestedNode(new NodeStart(plan, storage -> admit(storage, check)).start());
     }
 
-    /** As {@link #start(ReplicaRuntime.NodePlan, LogCheck)}, on the given parts. */
+    /** As {@link #start(NodePlan, LogCheck)}, on the given parts. */
     public static NestedNode start(
-            ReplicaRuntime.NodePlan plan,
+            NodePlan plan,
             NodeEnvironment environment,
             SharedStorage storage,
             LogCheck check) {
@@ -288,7 +288,7 @@ public final class NestedNode implements AutoCloseable {
         return parts.catalog().contents().logWithGaps(group).isPresent();
     }
 
-    /** See {@link ReplicaRuntime.Node#repairSnapshot}. */
+    /** See {@link GroupNode#repairSnapshot}. */
     public Optional<CompletableFuture<Void>> repair(int group) {
         return node.repairSnapshot(group);
     }

@@ -1,5 +1,6 @@
 package io.quorate.runtime.node;
 
+import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.ConsensusError;
@@ -10,7 +11,6 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.support.ReservedGroups;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.internal.TransferBudget;
@@ -28,16 +28,16 @@ import java.util.function.Supplier;
  * numbers of its own, and each payload begins with the token of the nested node's boot, which the
  * handshake of the shared connections cannot present.
  */
-final class NestedTransport implements ReplicaRuntime.Gate {
+final class NestedTransport implements GatedTransport {
 
     private static final int TOKEN_BYTES = 2 * Long.BYTES;
 
-    private final ReplicaRuntime.Gate outer;
+    private final GatedTransport outer;
     private final Bytes token;
     private final Set<Integer> listening = ConcurrentHashMap.newKeySet();
     private volatile boolean isRunning;
 
-    NestedTransport(ReplicaRuntime.Gate outer, UUID boot) {
+    NestedTransport(GatedTransport outer, UUID boot) {
         this.outer = outer;
         this.token =
                 Bytes.wrap(

@@ -1,9 +1,9 @@
 package io.quorate.runtime.node;
 
+import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.FoundingRule;
 import io.quorate.api.LogFormat;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Transport;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
@@ -42,8 +42,8 @@ public record NodeEnvironment(
      */
     // Internal, like the types that it names.
     @SuppressWarnings("exports")
-    public ReplicaRuntime.Gate gate(
-            ReplicaRuntime.NodePlan plan, HistoryStore store, Transport transport) {
+    public GatedTransport gate(
+            NodePlan plan, HistoryStore store, Transport transport) {
         if (transport instanceof NestedTransport guarded) {
             return guarded;
         }

@@ -3,7 +3,6 @@ package io.quorate.runtime.node;
 import io.quorate.api.ReplacementStatus;
 import io.quorate.api.ReplacementStatus.Failure;
 import io.quorate.api.ReplacementStatus.Step;
-import io.quorate.api.ReplicaRuntime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +15,7 @@ import java.util.TreeSet;
  * Puts this node in the place of a lost one, with a {@link GroupTakeover} for each group, and a
  * bounded number of them at a time. For one thread, which may block.
  */
-final class NodeReplacement implements ReplicaRuntime.Replacement {
+public final class NodeReplacement implements AutoCloseable {
     private static final int WORKING_MAX = 32;
 
     /** Groups whose leader is silent cost little, and must not hold up the others. */
@@ -24,7 +23,7 @@ final class NodeReplacement implements ReplicaRuntime.Replacement {
 
     private final GroupNode node;
     private final LostNode lost;
-    private final ReplicaRuntime.ReplacementPlan plan;
+    private final ReplacementPlan plan;
     private final InheritedRoles roles;
     private final Queue<Integer> waiting;
     private final List<GroupTakeover> running = new ArrayList<>();
@@ -32,7 +31,7 @@ final class NodeReplacement implements ReplicaRuntime.Replacement {
     private int done;
     private long lastDoneNanos;
 
-    NodeReplacement(GroupNode node, ReplicaRuntime.ReplacementPlan plan) {
+    NodeReplacement(GroupNode node, ReplacementPlan plan) {
         this.node = node;
         this.lost = new LostNode(plan.lost(), node.parts());
         this.plan = plan;
@@ -41,7 +40,7 @@ final class NodeReplacement implements ReplicaRuntime.Replacement {
         this.waiting = new ArrayDeque<>(new TreeSet<>(plan.groups()));
     }
 
-    @Override
+    /** Takes the steps that are due. It blocks for the disk. */
     public ReplacementStatus poll() {
         node.requireRunning();
         running.removeIf(this::advance);

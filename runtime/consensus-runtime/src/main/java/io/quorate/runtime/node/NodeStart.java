@@ -3,7 +3,6 @@ package io.quorate.runtime.node;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Providers;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
 import io.quorate.runtime.host.BootTokens;
@@ -28,20 +27,20 @@ import org.slf4j.LoggerFactory;
 public final class NodeStart {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
 
-    private final ReplicaRuntime.NodePlan plan;
+    private final NodePlan plan;
     private final StorageContext context;
     private final NodeEnvironment environment;
     private final LogFormats formats;
     private final Consumer<SharedStorage> onOpened;
 
-    public NodeStart(ReplicaRuntime.NodePlan plan) {
+    public NodeStart(NodePlan plan) {
         this(plan, storage -> {});
     }
 
     /**
      * @param onOpened receives the storage before the node uses it
      */
-    NodeStart(ReplicaRuntime.NodePlan plan, Consumer<SharedStorage> onOpened) {
+    NodeStart(NodePlan plan, Consumer<SharedStorage> onOpened) {
         this.plan = plan;
         this.onOpened = onOpened;
         this.context =

@@ -3,7 +3,6 @@ package io.quorate.runtime.node;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.backup.BackupScheduler;
@@ -23,7 +22,7 @@ import java.util.Optional;
  * @param control the lanes of the node's own work
  */
 record SharedParts(
-        ReplicaRuntime.NodePlan plan,
+        NodePlan plan,
         NodeEnvironment environment,
         SharedStorage storage,
         GroupCatalog catalog,
@@ -37,7 +36,7 @@ record SharedParts(
         Optional<BackupScheduler> backups,
         FolderConcern folder) {
 
-    static Optional<BackupScheduler> backupsOf(ReplicaRuntime.NodePlan plan) {
+    static Optional<BackupScheduler> backupsOf(NodePlan plan) {
         return plan.backups()
                 .map(given -> BackupSchedulerProvider.open(plan.self().id(), plan.folder(), given));
     }

@@ -4,7 +4,6 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Transport;
 import io.quorate.runtime.digest.DivergenceMark;
@@ -100,7 +99,7 @@ public final class SharedRepair {
     }
 
     private static RepairLink link(
-            ReplicaRuntime.NodePlan plan,
+            NodePlan plan,
             NodeEnvironment environment,
             Transport transport,
             CatalogLogs logs) {
@@ -138,7 +137,7 @@ public final class SharedRepair {
         }
     }
 
-    /** See {@link ReplicaRuntime.Node#repairSnapshot}. */
+    /** See {@link GroupNode#repairSnapshot}. */
     Optional<CompletableFuture<Void>> repair(StoredReplica replica) {
         return logs.catalog()
                 .logWithGaps(replica.group())

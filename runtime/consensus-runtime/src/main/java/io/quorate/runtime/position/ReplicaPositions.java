@@ -1,11 +1,12 @@
 package io.quorate.runtime.position;
 
+import io.quorate.api.Replica;
+import io.quorate.api.StateLock;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadResult;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
 import io.quorate.runtime.host.HostedEngine;
 import io.quorate.runtime.platform.Lanes;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Names the positions of one replica's state, and lets reads wait for them. Thread-safe. */
-public final class ReplicaPositions implements ReplicaRuntime.Positions {
+public final class ReplicaPositions {
     /** Is told on the apply thread when queries can see a new position. */
     public interface Listener {
         /** The state has applied everything up to this index, which may be an old one. */
@@ -62,7 +63,7 @@ public final class ReplicaPositions implements ReplicaRuntime.Positions {
         return state;
     }
 
-    @Override
+    /** Completes when {@link Replica#readAt} may run its query, or with its refusal. */
     public CompletionStage<ReadResult> await(Position position) {
         CompletableFuture<ReadResult> result = waits.await(position);
         if (!result.isDone()) {
@@ -79,12 +80,16 @@ public final class ReplicaPositions implements ReplicaRuntime.Positions {
         }
     }
 
-    @Override
+    /** The position with this index. Call it only after {@link #await} has succeeded once. */
     public Position at(long index) {
         return history.at(index);
     }
 
-    @Override
+    /**
+     * Runs a query between two batches of commands, after {@link #await} has succeeded once.
+     *
+     * @param executor as for {@link StateLock#query}
+     */
     public <T extends @Nullable Object> CompletionStage<Positioned<T>> query(
             Supplier<T> query, Executor executor) {
         return state.query(index -> new Positioned<>(query.get(), at(index)), executor);

@@ -1,6 +1,5 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.api.Replica;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Election;
@@ -47,7 +46,7 @@ final class ElectionLoop {
 
     private record Proposal(long epoch, CompletableFuture<ProposalResult> outcome) {}
 
-    private final Replica replica;
+    private final RunningReplica replica;
     private final ConsensusEngine engine;
     private final Supplier<CompletionStage<ProposalResult>> proposeBlank;
     private final LongConsumer onElected;
@@ -72,7 +71,7 @@ final class ElectionLoop {
     private int refusals;
 
     ElectionLoop(
-            Replica replica,
+            RunningReplica replica,
             Supplier<CompletionStage<ProposalResult>> proposeBlank,
             LongConsumer onElected,
             Runnable onDeposed) {

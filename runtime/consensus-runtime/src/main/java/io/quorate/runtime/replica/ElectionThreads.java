@@ -1,7 +1,6 @@
 package io.quorate.runtime.replica;
 
 import io.quorate.api.ReplicaNode;
-import io.quorate.api.Replica;
 import io.quorate.api.NodeId;
 import io.quorate.support.ThreadSet;
 import java.time.Duration;
@@ -77,7 +76,7 @@ final class ElectionThreads {
         List<ElectionLoop> elections = elections();
         elections.forEach(ElectionLoop::poll);
         if (!threads.containsCurrent()) {
-            Replica.awaitBriefly(
+            RunningReplica.awaitBriefly(
                     CompletableFuture.allOf(
                             elections.stream()
                                     .map(each -> each.ended().toCompletableFuture())

@@ -1,7 +1,6 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.api.ReplicaRuntime;
-import io.quorate.api.Replica;
+import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.api.Positioned;
 import io.quorate.api.ConsensusError;
 import io.quorate.runtime.application.Callbacks;
@@ -23,11 +22,11 @@ abstract class PendingCommand<E, R> implements Recipient<E> {
 
     /** One of the ways in which sessions take a command. */
     interface Kind<E> {
-        Kind<Bytes> PLAIN = ReplicaRuntime.Sessions::submit;
-        Kind<Positioned<Bytes>> WITH_POSITION = ReplicaRuntime.Sessions::submitWithPosition;
+        Kind<Bytes> PLAIN = ReplicaSessions::submit;
+        Kind<Positioned<Bytes>> WITH_POSITION = ReplicaSessions::submitWithPosition;
 
         void submit(
-                ReplicaRuntime.Sessions sessions,
+                ReplicaSessions sessions,
                 @Nullable String key,
                 Bytes command,
                 Recipient<E> recipient);
@@ -35,7 +34,7 @@ abstract class PendingCommand<E, R> implements Recipient<E> {
 
     /** A command whose caller gets the outcome as it is. */
     static final class Untyped<E> extends PendingCommand<E, E> {
-        Untyped(Replica replica, Bytes command) {
+        Untyped(RunningReplica replica, Bytes command) {
             super(replica, command);
         }
 
@@ -50,7 +49,7 @@ abstract class PendingCommand<E, R> implements Recipient<E> {
         }
     }
 
-    final Replica replica;
+    final RunningReplica replica;
     final Bytes command;
     final CompletableFuture<R> result;
     private final Callbacks.Target target;
@@ -61,7 +60,7 @@ abstract class PendingCommand<E, R> implements Recipient<E> {
      */
     private @Nullable Thread caller;
 
-    PendingCommand(Replica replica, Bytes command) {
+    PendingCommand(RunningReplica replica, Bytes command) {
         this.replica = replica;
         this.command = command;
         this.target = replica.callbacks().forCall();

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 /** A query of {@link Replica#read}, from the news that the state is ready to its result. */
 record PendingQuery<T>(
-        Replica replica,
+        RunningReplica replica,
         StateQueries.Query<T> query,
         Callbacks.Target target,
         CompletableFuture<T> result)

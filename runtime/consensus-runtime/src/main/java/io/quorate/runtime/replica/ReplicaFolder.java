@@ -5,7 +5,6 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReplicaRuntime.ReplicaPlan;
 import io.quorate.api.Storage;
 import io.quorate.api.Transport;
 import io.quorate.api.internal.DurableFiles;

@@ -1,11 +1,18 @@
 package io.quorate.runtime.replica;
 
+import io.quorate.runtime.session.ReplicaSessions;
+import java.util.Optional;
+import java.util.Map;
+import io.quorate.runtime.housekeeping.Housekeeping;
+import io.quorate.runtime.generation.SwitchableEngineFactory;
+import io.quorate.runtime.generation.Engines;
+import io.quorate.api.EngineFactory;
+import io.quorate.api.Handshake;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
@@ -20,26 +27,54 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Repairs and scrubs the storage of a {@code Replica}, and logs what it finds. */
-final class ReplicaRepair implements ReplicaRuntime.LogRepair {
+final class ReplicaRepair {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepair.class);
 
     private final RepairableGroup files;
     private final StorageProvider provider;
     private final NodeId self;
 
-    ReplicaRepair(RepairableGroup files, StorageProvider provider, NodeId self) {
+    private ReplicaRepair(RepairableGroup files, StorageProvider provider, NodeId self) {
         this.files = files;
         this.provider = provider;
         this.self = self;
     }
 
-    @Override
-    public StorageProvider storage() {
+    /** Empty if the engine, the storage or the factory supports no repair, or that is turned off. */
+    static Optional<ReplicaRepair> of(ReplicaPlan plan, Housekeeping housekeeping) {
+        StorageContext context = plan.storageContext();
+        if (!RepairableGroup.isOn(plan.storage(), context.settings()) || plan.engine().logFormat().isEmpty()) {
+            return Optional.empty();
+        }
+        return enginesOf(plan.engineFactory()).map(engines -> new ReplicaRepair(new RepairableGroup(context, 0, engines, housekeeping), plan.storage(), context.node()));
+    }
+
+    /**
+     * The engines that may have written to the storage, whose log formats a repair needs. Empty for
+     * a third-party factory, which may keep further logs in the storage that a repair would drop.
+     */
+    private static Optional<Engines> enginesOf(Optional<EngineFactory> factory) {
+        if (factory.isEmpty()) {
+            return Optional.of(Engines.onClassPath(name -> Map.of()));
+        }
+        return factory.get() instanceof SwitchableEngineFactory switchable
+                ? Optional.of(switchable.engines())
+                : Optional.empty();
+    }
+
+    /** A provider that opens the storage with the redundant files that a repair needs. */
+    StorageProvider storage() {
         return new RepairableProvider();
     }
 
-    @Override
-    public void repair(
+    /**
+     * Repairs the closed storage. Blocks until peers have supplied the missing data.
+     *
+     * @param applied the last applied position of the state machine
+     * @param transports creates a transport from the value for {@link Handshake#incarnation}
+     *     and the name of the engine that the group began with
+     */
+    void repair(
             ConsensusError.Corrupt damage,
             long applied,
             List<Member> members,
@@ -67,9 +102,12 @@ final class ReplicaRepair implements ReplicaRuntime.LogRepair {
         }
     }
 
-    @Override
-    public AutoCloseable scrub(
-            ConsensusEngine engine, Transport transport, ReplicaRuntime.Sessions sessions) {
+    /**
+     * Scans the open storage for damage, and supplies repair data to peers whose storage is
+     * damaged, until the result is closed.
+     */
+    AutoCloseable scrub(
+            ConsensusEngine engine, Transport transport, ReplicaSessions sessions) {
         return files.startScrubber(
                 engine, transport, new ScrubbedReplica(engine, transport, sessions));
     }
@@ -85,10 +123,10 @@ final class ReplicaRepair implements ReplicaRuntime.LogRepair {
     private final class ScrubbedReplica implements Scrubber.Owner {
         private final ConsensusEngine engine;
         private final Transport transport;
-        private final ReplicaRuntime.Sessions sessions;
+        private final ReplicaSessions sessions;
 
         ScrubbedReplica(
-                ConsensusEngine engine, Transport transport, ReplicaRuntime.Sessions sessions) {
+                ConsensusEngine engine, Transport transport, ReplicaSessions sessions) {
             this.engine = engine;
             this.transport = transport;
             this.sessions = sessions;

@@ -1,7 +1,6 @@
 package io.quorate.runtime.replica;
 
 import io.quorate.api.ConsensusError;
-import io.quorate.api.ReplicaRuntime.ReplicaPlan;
 import io.quorate.api.StorageContext;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.StagedBackup;

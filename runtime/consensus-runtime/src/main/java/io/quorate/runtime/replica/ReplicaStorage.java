@@ -4,7 +4,6 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.LogListener;
 import io.quorate.api.ReplicaLog;
-import io.quorate.api.ReplicaRuntime.ReplicaPlan;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;

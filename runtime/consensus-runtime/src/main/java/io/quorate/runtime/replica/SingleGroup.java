@@ -1,10 +1,11 @@
 package io.quorate.runtime.replica;
 
+import io.quorate.runtime.session.ReplicaSessions;
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.runtime.application.Callbacks;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.GroupAdmin;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Transport;
 import io.quorate.support.OpenParts;
 import io.quorate.runtime.group.ApplicationGroup;
@@ -16,7 +17,7 @@ import java.util.function.LongConsumer;
  *
  * @param parts the group, and all that was opened for it
  */
-record SingleGroup(ApplicationGroup application, OpenParts parts) implements ReplicaRuntime.Group {
+record SingleGroup(ApplicationGroup application, OpenParts parts) implements OpenGroup {
 
     @Override
     public ConsensusEngine engine() {
@@ -24,7 +25,7 @@ record SingleGroup(ApplicationGroup application, OpenParts parts) implements Rep
     }
 
     @Override
-    public ReplicaRuntime.Sessions sessions() {
+    public ReplicaSessions sessions() {
         return application.sessions();
     }
 

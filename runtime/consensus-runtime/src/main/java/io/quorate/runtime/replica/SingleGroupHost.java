@@ -1,14 +1,12 @@
 package io.quorate.runtime.replica;
 
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineFactory;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.EngineStatus;
-import io.quorate.api.ReplicaRuntime;
-import io.quorate.api.ReplicaRuntime.LogRepair;
-import io.quorate.api.ReplicaRuntime.ReplicaPlan;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
@@ -54,7 +52,7 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
 
     private final StorageContext context;
     private final Housekeeping housekeeping;
-    private final Optional<LogRepair> repair;
+    private final Optional<ReplicaRepair> repair;
     private final EngineFactory factory;
 
     /** Empty unless the replica can change its engine. */
@@ -62,12 +60,12 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
 
     private final RestoreNotice notice;
 
-    SingleGroupHost(ReplicaPlan plan, Housekeeping housekeeping, Optional<LogRepair> repair) {
+    SingleGroupHost(ReplicaPlan plan) {
         this.plan = plan;
-        this.housekeeping = housekeeping;
+        this.housekeeping = new Housekeeping(plan.storageContext().node());
         this.context = plan.storageContext();
-        this.repair = repair;
-        this.notice = new RestoreNotice(plan);
+        this.repair = ReplicaRepair.of(plan, housekeeping);
+        this.notice = new RestoreNotice(plan.storageContext(), plan.members(), plan.transports());
         this.factory = plan.engineFactory().orElseGet(() -> defaultFactory(plan.engine()));
         this.engines =
                 factory instanceof SwitchableEngineFactory switchable
@@ -83,7 +81,7 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
                 : EngineProvider::create;
     }
 
-    ReplicaRuntime.Group start() {
+    OpenGroup start() {
         // Before any file is touched, so that a mistake in the settings changes nothing.
         newScheduler().ifPresent(BackupScheduler::close);
         try (notice) {
@@ -141,7 +139,7 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
     }
 
     private SingleGroup open(OpenParts parts, Opening opening) {
-        StorageProvider storages = repair.map(LogRepair::storage).orElse(plan.storage());
+        StorageProvider storages = repair.map(ReplicaRepair::storage).orElse(plan.storage());
         Storage storage = openStorage(storages, parts);
         HistoryStore store = historyIn(storage);
         opening.check(storage, store);

@@ -1,10 +1,12 @@
 package io.quorate.runtime.replica;
 
+import io.quorate.runtime.session.ReplicaSessions;
+import io.quorate.runtime.position.ReplicaPositions;
+import io.quorate.api.TypedAccess;
 import io.quorate.api.TypedStateMachine;
 import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateLock;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Positioned;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.ConsensusError;
@@ -22,7 +24,7 @@ record StateQueries(
         StateMachine state,
         ApplicationCode code,
         ConsensusEngine engine,
-        ReplicaRuntime.Sessions sessions) {
+        ReplicaSessions sessions) {
 
     /** A query that runs at once if the state is free, and otherwise after its present user. */
     interface Query<T extends @Nullable Object> {
@@ -34,7 +36,7 @@ record StateQueries(
 
     <T extends @Nullable Object> Query<T> plain(Supplier<T> query) {
         if (state instanceof TypedStateMachine<?, ?> typed) {
-            return executor -> typed.runQuery(() -> code.runLockingQuery(ifOpen(query)), executor);
+            return executor -> TypedAccess.runQuery(typed, () -> code.runLockingQuery(ifOpen(query)), executor);
         }
         return executor -> CompletableFuture.completedFuture(code.runQuery(ifOpen(query)));
     }
@@ -54,7 +56,7 @@ record StateQueries(
         }
         Supplier<T> open = ifOpen(query);
         return code.runQuery(() ->
-                onDisk.queryOneState(index -> new Positioned<>(open.get(), positions().at(index))));
+                TypedAccess.queryOneState(onDisk, index -> new Positioned<>(open.get(), positions().at(index))));
     }
 
     private <T extends @Nullable Object> CompletionStage<Positioned<T>> betweenBatches(
@@ -63,12 +65,12 @@ record StateQueries(
         return positions()
                 .query(
                         state instanceof TypedStateMachine<?, ?> typed
-                                ? () -> typed.runLocked(locking)
+                                ? () -> TypedAccess.runLocked(typed, locking)
                                 : locking,
                         executor);
     }
 
-    private ReplicaRuntime.Positions positions() {
+    private ReplicaPositions positions() {
         return sessions.positions();
     }
 

@@ -1,10 +1,9 @@
 package io.quorate.runtime.replica;
 
+import io.quorate.runtime.dual.DualTransportProvider;
 import io.quorate.api.TransportProvider;
 import io.quorate.api.TransportChange;
 import io.quorate.api.SettingProblem;
-import io.quorate.api.ReplicaRuntime;
-import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.Providers;
 import io.quorate.api.NodeId;
 import io.quorate.api.Member;
@@ -21,23 +20,21 @@ record TransportChoice(ProviderChoice transport, @Nullable TransportChange chang
     Part<TransportProvider> checked(ClusterId cluster, NodeId self, List<Member> members) {
         Part<TransportProvider> part = change == null ? of(transport) : during(change, members);
         SettingProblem.refuse(part.provider().fileProblems(part.settings(), cluster, self));
-        ReplicaBuilder.checkAddresses(self, members, part.provider());
+        ReplicaChoices.checkAddresses(self, members, part.provider());
         return part;
     }
 
     private Part<TransportProvider> during(TransportChange to, List<Member> members) {
         Part<TransportProvider> main =
                 of(to.step() == 1 ? transport : new ProviderChoice(to.transport(), to.settings()));
-        ReplicaRuntime runtime =
-                Providers.services(ReplicaRuntime.class)
-                        .findFirst()
-                        .orElseThrow(
-                                new ConsensusError.Invalid(
-                                                "a transport change needs the module io.quorate:consensus-runtime; add it to the class path")
-                                        ::asException);
-        return new Part<>(
-                runtime.withSecondPort(main.provider(), main.settings(), to, members),
-                main.settings());
+        DualTransportProvider dual = new DualTransportProvider(main.provider(), to);
+        List<SettingProblem> problems = dual.changeProblems(main.settings(), members);
+        if (!problems.isEmpty()) {
+            SettingProblem problem = problems.get(0);
+            String what = problem.key().equals("to") ? "transport" : "port offset";
+            throw new ConsensusError.Invalid("the %s of the transport change %s".formatted(what, problem.problem())).asException();
+        }
+        return new Part<>(dual, main.settings());
     }
 
     private static Part<TransportProvider> of(ProviderChoice choice) {

@@ -1,5 +1,6 @@
 package io.quorate.runtime.session;
 
+import io.quorate.api.Replica;
 import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.api.Bytes;
@@ -18,7 +19,6 @@ import io.quorate.api.Positioned;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.support.ReservedGroups;
 import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
@@ -56,7 +56,7 @@ import org.jspecify.annotations.Nullable;
  * Submitter} of its own commands, and the relay for the commands that peers forward. It uses only
  * the given lanes and clock, so the simulator runs it too.
  */
-public final class ReplicaSessions implements ReplicaRuntime.Sessions {
+public final class ReplicaSessions implements AutoCloseable {
 
     /** The parts that can be created only once the engine exists. */
     private record Running(
@@ -334,7 +334,10 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                 : new MemorySessions(state, deduplicator, marker);
     }
 
-    @Override
+    /**
+     * The state machine to give to the engine: the application's, extended by a table of
+     * sessions.
+     */
     public StateMachine stateMachine() {
         return positions.stateMachine();
     }
@@ -352,7 +355,10 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         codecCalls = created;
     }
 
-    @Override
+    /**
+     * Starts to serve commands and reads through {@code engine}. Call it before the transport
+     * is started.
+     */
     public void start(ConsensusEngine engine) {
         ReadRetries reads =
                 new ReadRetries(
@@ -455,7 +461,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         }
     }
 
-    @Override
+    /** As {@link Replica#submit(String, Bytes)}; the key is null if there is none. */
     public void submit(@Nullable String name, Bytes command, Recipient<Bytes> recipient) {
         SessionCommand.Key key = name == null ? null : keyOf(Bytes.utf8(name));
         int version;
@@ -468,12 +474,14 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         send(new Submission(key, command, version, recipient));
     }
 
-    @Override
+    /** The same with a stage. */
     public CompletionStage<Bytes> submit(@Nullable String name, Bytes command) {
         return Recipient.stageOf(recipient -> submit(name, command, recipient));
     }
 
-    @Override
+    /**
+     * As {@link Replica#submitWithPosition(String, Bytes)}; the key is null if there is none.
+     */
     public void submitWithPosition(
             @Nullable String name, Bytes command, Recipient<Positioned<Bytes>> recipient) {
         SessionCommand.Key key = name == null ? null : keyOf(Bytes.utf8(name));
@@ -485,6 +493,12 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
             return;
         }
         send(new Submission(key, command, version, recipient, positions));
+    }
+
+    /** The same with a stage. */
+    public CompletionStage<Positioned<Bytes>> submitWithPosition(
+            @Nullable String key, Bytes command) {
+        return Recipient.stageOf(recipient -> submitWithPosition(key, command, recipient));
     }
 
     /** Returns the version that a command requires, or throws why it cannot be submitted. */
@@ -631,7 +645,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                 : null;
     }
 
-    @Override
+    /** As {@link Replica#propose}. */
     public CompletionStage<ProposalResult> propose(Bytes command) {
         ConsensusError suspended = pauseOfCommands();
         if (suspended != null) {
@@ -647,34 +661,41 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
                 : running().versioning.propose(command, running().proposals);
     }
 
-    @Override
+    /** The size above which every command is refused. */
     public int commandBytesMax() {
         return running().versioning.commandBytesMax();
     }
 
-    @Override
+    /** As {@link Replica#versions}. */
     public MemberVersions versions() {
         return running().versioning.versions();
     }
 
-    @Override
+    /**
+     * As {@link ConsensusEngine#read}, but retries during an election.
+     *
+     * @param reader gets the result on any thread. It must neither block nor throw
+     */
     public void read(ReadMode mode, Consumer<ReadResult> reader) {
         running().reads.read(mode, reader);
     }
 
-    @Override
+    /** The same with a stage. */
     public CompletionStage<ReadResult> read(ReadMode mode) {
         CompletableFuture<ReadResult> result = new CompletableFuture<>();
         read(mode, result::complete);
         return result;
     }
 
-    @Override
-    public ReplicaRuntime.Positions positions() {
+    public ReplicaPositions positions() {
         return positions;
     }
 
-    @Override
+    /**
+     * Subscribes to {@link Replica#feed}.
+     *
+     * @param executor runs the subscriber's methods
+     */
     public void subscribe(
             FeedPlace after,
             Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber,
@@ -682,22 +703,25 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         deduplicator.context().feed().subscribe(after, subscriber, executor, positions);
     }
 
-    @Override
+    /**
+     * Proposes a no-op command, which the state machine does not see. It may be refused if a
+     * member is not known to support such commands.
+     */
     public CompletionStage<ProposalResult> proposeBlank() {
         return running().proposer.proposeBlank();
     }
 
-    @Override
+    /** Refuses new commands, and completes when the submitted ones have completed. */
     public CompletionStage<Void> drain() {
         return running().submitter.drain();
     }
 
-    @Override
+    /** The error of the first {@link #fail}. */
     public synchronized Optional<ConsensusError> failure() {
         return Optional.ofNullable(failure);
     }
 
-    @Override
+    /** See {@link Replica#writeProblem}. */
     public Optional<String> writeProblem() {
         ConsensusError suspended = suspension;
         if (suspended != null) {
@@ -710,7 +734,7 @@ public final class ReplicaSessions implements ReplicaRuntime.Sessions {
         return hasSubmitted ? running().proposer.obstacle() : Optional.empty();
     }
 
-    @Override
+    /** Fails all submitted commands and waiting reads, and all later ones. */
     public void fail(ConsensusError error) {
         synchronized (this) {
             failure = failure == null ? error : failure;

@@ -1,12 +1,12 @@
 package io.quorate.runtime.session;
 
+import io.quorate.runtime.peer.Founder;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Transport;
 import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.runtime.forward.Run;
@@ -126,7 +126,7 @@ final class Route {
      */
     String explain(String refusal) {
         Optional<Concern> waiting =
-                transport instanceof ReplicaRuntime.Founder founder
+                transport instanceof Founder founder
                         ? founder.whyNotFounded()
                         : Optional.empty();
         if (waiting.isPresent()) {

@@ -1,5 +1,6 @@
 package io.quorate.runtime.session;
 
+import io.quorate.runtime.position.ReplicaPositions;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -7,7 +8,6 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadResult;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.support.Recipient;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +64,7 @@ final class Submission {
             Bytes command,
             int requiredVersion,
             Recipient<Positioned<Bytes>> recipient,
-            ReplicaRuntime.Positions positions) {
+            ReplicaPositions positions) {
         this.key = key;
         this.command = command;
         this.requiredVersion = requiredVersion;
@@ -216,9 +216,9 @@ final class Submission {
     /** Adds the position to the result, once this replica knows the history that names it. */
     private final class WithPosition implements Recipient<Bytes> {
         private final Recipient<Positioned<Bytes>> next;
-        private final ReplicaRuntime.Positions positions;
+        private final ReplicaPositions positions;
 
-        WithPosition(Recipient<Positioned<Bytes>> next, ReplicaRuntime.Positions positions) {
+        WithPosition(Recipient<Positioned<Bytes>> next, ReplicaPositions positions) {
             this.next = next;
             this.positions = positions;
         }

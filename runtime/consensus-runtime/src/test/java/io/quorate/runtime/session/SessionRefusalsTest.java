@@ -9,7 +9,6 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Positioned;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadResult;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.support.session.CallerFailure;
 import io.quorate.support.Recipient;
 import io.quorate.runtime.position.ReplicaPositions;
@@ -104,12 +103,8 @@ class SessionRefusalsTest {
 
     @Test
     void resultWithoutAPositionSaysThatTheCommandHasTakenEffect() {
-        ReplicaRuntime.Positions closed =
-                LeaderRig.fake(
-                        ReplicaRuntime.Positions.class,
-                        (method, arguments) ->
-                                CompletableFuture.completedFuture(
-                                        new ReadResult.Refused(new ConsensusError.Closed())));
+        ReplicaPositions closed = rig.sessions.positions();
+        closed.fail(new ConsensusError.Closed());
         CompletionStage<Positioned<Bytes>> call =
                 Recipient.stageOf(recipient ->
                         new Submission(null, A, 0, recipient, closed)
@@ -120,7 +115,7 @@ class SessionRefusalsTest {
     @Test
     void callersResultWithoutAPositionHasAnUnknownOutcome() {
         String ticket = rig.await(rig.sessions.callers().open("user", 7, 0));
-        ((ReplicaPositions) rig.sessions.positions()).fail(new ConsensusError.Closed());
+        rig.sessions.positions().fail(new ConsensusError.Closed());
         CompletionStage<?> call =
                 rig.sessions
                         .callers()

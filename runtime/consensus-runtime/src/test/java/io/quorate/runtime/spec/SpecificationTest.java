@@ -114,7 +114,7 @@ class SpecificationTest {
     @Test
     void namedClassesAndMethodsExist() throws IOException {
         List<Path> sources = new ArrayList<>();
-        for (String root : List.of("src/main/java", "../consensus-api/src/main/java")) {
+        for (String root : List.of("src/main/java", "../consensus-host/src/main/java", "../consensus-storage/src/main/java", "../../consensus-api/src/main/java")) {
             try (Stream<Path> files = Files.walk(Path.of(root))) {
                 files.forEach(sources::add);
             }

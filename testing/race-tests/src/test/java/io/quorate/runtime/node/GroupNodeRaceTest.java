@@ -4,10 +4,10 @@ import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.api.Bytes;
 import io.quorate.api.Echo;
 import io.quorate.api.EngineStatus;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Replicas;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
@@ -31,7 +31,7 @@ class GroupNodeRaceTest {
                 8,
                 () -> {
                     GroupNode node = new LoneNode().start();
-                    ReplicaRuntime.Group group =
+                    OpenGroup group =
                             node.add(
                                     1,
                                     Replicas.ALONE.members(),

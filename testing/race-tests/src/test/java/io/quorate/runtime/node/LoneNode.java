@@ -4,7 +4,6 @@ import io.quorate.api.EngineLimits;
 import io.quorate.api.Member;
 import io.quorate.api.NodeLimits;
 import io.quorate.api.QueuedNetwork;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Replicas;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.Transport;
@@ -61,9 +60,9 @@ public final class LoneNode {
                 });
     }
 
-    private ReplicaRuntime.NodePlan plan() {
+    private NodePlan plan() {
         List<Member> nodes = Replicas.ALONE.members();
-        return new ReplicaRuntime.NodePlan(
+        return new NodePlan(
                 Replicas.CLUSTER,
                 nodes.get(0),
                 nodes,

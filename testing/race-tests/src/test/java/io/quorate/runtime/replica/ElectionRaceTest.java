@@ -31,7 +31,7 @@ class ElectionRaceTest {
                     AtomicInteger repeats = new AtomicInteger();
                     ElectionLoop loop =
                             new ElectionLoop(
-                                    new Replica(new IdleGroup(engine), new Echo(), new OpenParts()),
+                                    new RunningReplica(new IdleGroup(engine), new Echo(), new OpenParts()),
                                     () -> engine.propose(Bytes.EMPTY),
                                     token -> repeats.addAndGet(isElected.getAndSet(true) ? 1 : 0),
                                     () -> repeats.addAndGet(isElected.getAndSet(false) ? 0 : 1));

@@ -21,7 +21,7 @@ class ElectionThreadsRaceTest {
                     right = "synchronized void remove(",
                     wrong = "void remove("))
     void anElectionThatBeginsAsTheLastOneEndsHasThreads() {
-        Replica replica = replica();
+        RunningReplica replica = replica();
         explore(
                 25,
                 () -> {
@@ -47,7 +47,7 @@ class ElectionThreadsRaceTest {
                     right = "synchronized void after(",
                     wrong = "void after("))
     void aLateTaskIsDroppedWithoutAnError() {
-        Replica replica = replica();
+        RunningReplica replica = replica();
         explore(
                 25,
                 () -> {
@@ -64,12 +64,12 @@ class ElectionThreadsRaceTest {
     }
 
     /** It is never started, nor polled while time stands still, so the runs can share a replica. */
-    private static ElectionLoop electionOf(Replica replica) {
+    private static ElectionLoop electionOf(RunningReplica replica) {
         return new ElectionLoop(replica, CompletableFuture::new, token -> {}, () -> {});
     }
 
-    private static Replica replica() {
-        return new Replica(
+    private static RunningReplica replica() {
+        return new RunningReplica(
                 new IdleGroup(new QueuedEngine(new Echo())), new Echo(), new OpenParts());
     }
 }

@@ -1,9 +1,13 @@
 package io.quorate.runtime.replica;
 
+import io.quorate.runtime.application.Callbacks;
+import java.util.List;
+import io.quorate.api.Concern;
+import io.quorate.api.GroupAdmin;
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.api.Transport;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.Replicas;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.QueuedNetwork;
 import io.quorate.api.Echo;
 import io.quorate.api.ConsensusEngine;
@@ -12,10 +16,10 @@ import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.runtime.storage.Storages;
 
 /** A group that has only an engine: its sessions and its transport never run. */
-record IdleGroup(ConsensusEngine engine) implements ReplicaRuntime.Group {
+record IdleGroup(ConsensusEngine engine) implements OpenGroup {
 
     @Override
-    public ReplicaRuntime.Sessions sessions() {
+    public ReplicaSessions sessions() {
         return new ReplicaSessions(
                 Replicas.context(Storages.inMemory(), new Echo()),
                 SubmitLimits.DEFAULT,
@@ -26,6 +30,21 @@ record IdleGroup(ConsensusEngine engine) implements ReplicaRuntime.Group {
     @Override
     public Transport transport() {
         return new QueuedNetwork().transportOf(Replicas.ONE);
+    }
+
+    @Override
+    public GroupAdmin admin() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Callbacks startCallbacks() {
+        return Callbacks.IN_PLACE;
+    }
+
+    @Override
+    public List<Concern> concerns() {
+        return List.of();
     }
 
     @Override

@@ -39,7 +39,7 @@ final class Redirection implements ClassFileTransformer {
         "java/util/ImmutableCollections$Map"
     };
 
-    private static final String[] NEVER = {"io/quorate/api/", "io/quorate/testkit/"};
+    private static final String[] NEVER = {"io/quorate/api/", "io/quorate/support/", "io/quorate/testkit/"};
 
     private Redirection() {}
 

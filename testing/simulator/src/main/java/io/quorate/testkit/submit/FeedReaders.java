@@ -1,5 +1,6 @@
 package io.quorate.testkit.submit;
 
+import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -8,7 +9,6 @@ import io.quorate.api.FeedPlace;
 import io.quorate.api.PlaceGoneException;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ public final class FeedReaders<K> {
      * @param query says how far the replica's state is
      */
     public Reader follow(
-            SimHost host, ReplicaRuntime.Sessions sessions, Supplier<K> query, SimRandom random) {
+            SimHost host, ReplicaSessions sessions, Supplier<K> query, SimRandom random) {
         Reader reader = new Reader(host, sessions, query, random);
         reader.subscribe(bookmarks.get(random.below(bookmarks.size())));
         return reader;
@@ -81,7 +81,7 @@ public final class FeedReaders<K> {
      */
     public final class Reader implements Flow.Subscriber<FeedEvent<Bytes, Bytes>> {
         private final SimHost host;
-        private final ReplicaRuntime.Sessions sessions;
+        private final ReplicaSessions sessions;
         private final Supplier<K> query;
         private final SimRandom random;
         private Bookmark<K> last = bookmarks.get(0);
@@ -92,7 +92,7 @@ public final class FeedReaders<K> {
 
         private Reader(
                 SimHost host,
-                ReplicaRuntime.Sessions sessions,
+                ReplicaSessions sessions,
                 Supplier<K> query,
                 SimRandom random) {
             this.host = host;

@@ -1,9 +1,9 @@
 package io.quorate.testkit.submit;
 
+import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Position;
 import io.quorate.api.ReadResult;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import io.quorate.testkit.submit.Executions.Step;
@@ -15,7 +15,7 @@ final class PositionReader {
     private static final double READ_SHARE = 0.3;
 
     private final SimHost host;
-    private final ReplicaRuntime.Sessions sessions;
+    private final ReplicaSessions sessions;
     private final Requests requests;
     private final PositionCheck check;
     private final FeedReaders<Step> feeds;
@@ -25,7 +25,7 @@ final class PositionReader {
 
     PositionReader(
             SimHost host,
-            ReplicaRuntime.Sessions sessions,
+            ReplicaSessions sessions,
             Requests requests,
             PositionCheck check,
             FeedReaders<Step> feeds) {

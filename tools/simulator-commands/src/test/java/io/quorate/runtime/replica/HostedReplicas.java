@@ -1,7 +1,7 @@
 package io.quorate.runtime.replica;
 
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.api.StateMachine;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.Replica;
 import io.quorate.runtime.application.Callbacks;
@@ -14,15 +14,15 @@ public final class HostedReplicas {
     private HostedReplicas() {}
 
     /** As {@link ReplicaNode} does it, but with the given callbacks. The node closes the group. */
-    public static Replica of(ReplicaRuntime.Group group, StateMachine state, Callbacks callbacks) {
+    public static Replica of(OpenGroup group, StateMachine state, Callbacks callbacks) {
         Object withCallbacks =
                 Proxy.newProxyInstance(
                         Replica.class.getClassLoader(),
-                        new Class<?>[] {ReplicaRuntime.Group.class},
+                        new Class<?>[] {OpenGroup.class},
                         (proxy, method, arguments) ->
                                 method.getName().equals("startCallbacks")
                                         ? callbacks
                                         : method.invoke(group, arguments));
-        return new Replica((ReplicaRuntime.Group) withCallbacks, state, new OpenParts());
+        return new RunningReplica((OpenGroup) withCallbacks, state, new OpenParts());
     }
 }

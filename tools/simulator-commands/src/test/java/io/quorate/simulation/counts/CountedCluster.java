@@ -1,5 +1,6 @@
 package io.quorate.simulation.counts;
 
+import io.quorate.runtime.node.NodePlan;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Codec;
 import io.quorate.api.EngineLimits;
@@ -8,7 +9,6 @@ import io.quorate.runtime.replica.HostedReplicas;
 import io.quorate.api.Member;
 import io.quorate.api.NodeLimits;
 import io.quorate.api.Replica;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
 import io.quorate.api.SubmitLimits;
@@ -134,8 +134,8 @@ final class CountedCluster implements AutoCloseable {
                         opening,
                         SharedStorage.formats(environment::formatOf),
                         repaired -> {});
-        ReplicaRuntime.NodePlan plan =
-                new ReplicaRuntime.NodePlan(
+        NodePlan plan =
+                new NodePlan(
                         CLUSTER,
                         self,
                         NODES,

@@ -1,5 +1,9 @@
 package io.quorate.simulation.failures;
 
+import java.util.List;
+import io.quorate.api.Concern;
+import io.quorate.runtime.session.ReplicaSessions;
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.runtime.application.Callbacks;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusEngine;
@@ -16,7 +20,6 @@ import io.quorate.runtime.replica.HostedReplicas;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Settings;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
@@ -151,20 +154,35 @@ final class NodeProcess extends ComputerProcess {
         return () -> (task, bytes) -> later(task);
     }
 
-    private record Hosted(ApplicationGroup group) implements ReplicaRuntime.Group {
+    private record Hosted(ApplicationGroup group) implements OpenGroup {
         @Override
         public ConsensusEngine engine() {
             return group.group().engine();
         }
 
         @Override
-        public ReplicaRuntime.Sessions sessions() {
+        public ReplicaSessions sessions() {
             return group.sessions();
         }
 
         @Override
         public Transport transport() {
             return group.group().context().transport();
+        }
+
+        @Override
+        public GroupAdmin admin() {
+            return group.admin();
+        }
+
+        @Override
+        public Callbacks startCallbacks() {
+            return Callbacks.IN_PLACE;
+        }
+
+        @Override
+        public List<Concern> concerns() {
+            return List.of();
         }
 
         @Override

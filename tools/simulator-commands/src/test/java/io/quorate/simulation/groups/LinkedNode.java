@@ -2,12 +2,12 @@ package io.quorate.simulation.groups;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.api.Channel;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Envelope;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.node.GroupNode;
 import io.quorate.runtime.platform.Lanes;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class LinkedNode extends Computer {
     private final LinkedCluster cluster;
     private final Fleet fleet;
-    private final Map<Integer, ReplicaRuntime.Group> groups = new TreeMap<>();
+    private final Map<Integer, OpenGroup> groups = new TreeMap<>();
     private final Map<Integer, Ledger.State> states = new TreeMap<>();
     private @Nullable Running process;
     private @Nullable GroupNode node;
@@ -71,7 +71,7 @@ final class LinkedNode extends Computer {
                                 state));
     }
 
-    ReplicaRuntime.Group group(int group) {
+    OpenGroup group(int group) {
         return groups.get(group);
     }
 

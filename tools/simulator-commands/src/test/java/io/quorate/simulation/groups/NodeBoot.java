@@ -1,5 +1,7 @@
 package io.quorate.simulation.groups;
 
+import io.quorate.runtime.node.NodePlan;
+import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -8,7 +10,6 @@ import io.quorate.api.EngineProvider;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeLimits;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
 import io.quorate.api.SubmitLimits;
@@ -116,7 +117,7 @@ public final class NodeBoot {
     }
 
     private final NodeProcess process;
-    private final ReplicaRuntime.NodePlan plan;
+    private final NodePlan plan;
     private final StorageContext context;
     private final NodeEnvironment environment;
     private final LogFormats formats;
@@ -150,7 +151,7 @@ public final class NodeBoot {
         Path folder = Path.of(process.folder().description());
         this.process = process;
         this.plan =
-                new ReplicaRuntime.NodePlan(
+                new NodePlan(
                         CLUSTER,
                         self,
                         nodes,
@@ -181,7 +182,7 @@ public final class NodeBoot {
      */
     public static NestedNode startNested(
             SimHost host,
-            ReplicaRuntime.Gate outer,
+            GatedTransport outer,
             NestedNode.LogCheck check,
             boolean hasLeases,
             Consumer<String> counts) {
@@ -190,13 +191,13 @@ public final class NodeBoot {
 
     /** As {@link #startNested}, with the usual timeouts and sizes, which suit long links. */
     public static NestedNode startNestedAsUsual(
-            SimHost host, ReplicaRuntime.Gate outer, NestedNode.LogCheck check) {
+            SimHost host, GatedTransport outer, NestedNode.LogCheck check) {
         return startNested(NodeProcess.of(host, what -> {}), outer, check, Scale.usual(true));
     }
 
     private static NestedNode startNested(
             NodeProcess process,
-            ReplicaRuntime.Gate outer,
+            GatedTransport outer,
             NestedNode.LogCheck check,
             Scale scale) {
         Member self = NestedNode.voter(process.id());

@@ -1,5 +1,9 @@
 package io.quorate.simulation.groups;
 
+import io.quorate.runtime.node.ReplacementPlan;
+import io.quorate.runtime.node.NodeReplacement;
+import io.quorate.runtime.group.OpenGroup;
+import io.quorate.runtime.peer.Founder;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
@@ -8,7 +12,6 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.ReplacementStatus;
 import io.quorate.api.ReplacementStatus.Step;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
 import io.quorate.runtime.node.GroupNode;
 import io.quorate.testkit.sim.SimHost;
@@ -36,7 +39,7 @@ final class ReplacementApplication implements SimServer.Instance {
     /** How many calls may fail after the faults, while the nodes find each other again. */
     private static final int CALM_FAILURES_MAX = 2;
 
-    private record Open(ReplicaRuntime.Group group, Ledger.State state) {}
+    private record Open(OpenGroup group, Ledger.State state) {}
 
     private final ReplacementWorld world;
     private final SimHost host;
@@ -44,7 +47,7 @@ final class ReplacementApplication implements SimServer.Instance {
     private final Map<Integer, Open> open = new TreeMap<>();
 
     private @Nullable GroupNode node;
-    private ReplicaRuntime.@Nullable Replacement replacement;
+    private @Nullable NodeReplacement replacement;
     private Map<Integer, Step> steps = Map.of();
     private int calmFailures;
     private boolean hasReplaced;
@@ -112,9 +115,9 @@ final class ReplacementApplication implements SimServer.Instance {
             if (founders.stream().anyMatch(founder -> founder.id().equals(host.id()))) {
                 Ledger.State state = world.ledger(group).newState(() -> false);
                 String engine = GroupWorld.ENGINES.get(group % 2);
-                ReplicaRuntime.Group added = started.add(group, founders, engine, Map.of(), state);
+                OpenGroup added = started.add(group, founders, engine, Map.of(), state);
                 // The groups are new, and the node that is lost may never add them.
-                ((ReplicaRuntime.Founder) added.transport()).found();
+                ((Founder) added.transport()).found();
                 open.put(group, new Open(added, state));
             }
         }
@@ -164,7 +167,7 @@ final class ReplacementApplication implements SimServer.Instance {
         if (replacement == null) {
             replacement =
                     started.replace(
-                            new ReplicaRuntime.ReplacementPlan(
+                            new ReplacementPlan(
                                     world.lost().id(),
                                     ReplacementWorld.GROUPS,
                                     group -> open(started, group),

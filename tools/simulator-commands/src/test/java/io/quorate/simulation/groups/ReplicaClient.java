@@ -1,12 +1,13 @@
 package io.quorate.simulation.groups;
 
+import io.quorate.runtime.group.OpenGroup;
+import io.quorate.runtime.position.ReplicaPositions;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.group.Group;
 import io.quorate.testkit.sim.Fault;
@@ -31,7 +32,7 @@ final class ReplicaClient {
     private final GroupWorld world;
     private final SimHost host;
     private final GroupPlan plan;
-    private final ReplicaRuntime.Group group;
+    private final OpenGroup group;
     private final Ledger.State state;
     private final NodeTransport transport;
     private final SimRandom random;
@@ -43,7 +44,7 @@ final class ReplicaClient {
             GroupWorld world,
             SimHost host,
             GroupPlan plan,
-            ReplicaRuntime.Group group,
+            OpenGroup group,
             Ledger.State state,
             NodeTransport transport,
             SimRandom random) {
@@ -60,7 +61,7 @@ final class ReplicaClient {
         return plan.number;
     }
 
-    ReplicaRuntime.Group group() {
+    OpenGroup group() {
         return group;
     }
 
@@ -160,7 +161,7 @@ final class ReplicaClient {
             return;
         }
         boolean isOwn = life.equals(plan.positions);
-        ReplicaRuntime.Positions positions = group.sessions().positions();
+        ReplicaPositions positions = group.sessions().positions();
         pending++;
         positions
                 .await(latest.position())

@@ -1,11 +1,12 @@
 package io.quorate.simulation.groups;
 
+import io.quorate.runtime.group.OpenGroup;
+import io.quorate.runtime.peer.Founder;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.runtime.generation.ChangeStep;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
@@ -134,7 +135,7 @@ final class ReplicaKeeper {
     }
 
     /** A group waits for all its founders, until the application says that it is new. */
-    private void checkBeginning(GroupPlan plan, ReplicaRuntime.Group group) {
+    private void checkBeginning(GroupPlan plan, OpenGroup group) {
         List<NodeId> missing =
                 plan.founders.stream()
                         .map(Member::id)
@@ -146,11 +147,11 @@ final class ReplicaKeeper {
         boolean isFounderLost = plan.founders.stream().map(Member::id).anyMatch(host::isLost);
         if (isFounderLost || (!missing.isEmpty() && random.chance(REQUEST_CHANCE))) {
             plan.mayBeginEarly = true;
-            ((ReplicaRuntime.Founder) group.transport()).found();
+            ((Founder) group.transport()).found();
         }
     }
 
-    private void noteGeneration(GroupPlan plan, ReplicaRuntime.Group group) {
+    private void noteGeneration(GroupPlan plan, OpenGroup group) {
         SwitchableEngine engine = Group.of(group).switchable();
         if (engine.step() == ChangeStep.NONE) {
             engine.generation().ifPresent(now -> plan.generations.put(host.id(), now.number()));
@@ -158,7 +159,7 @@ final class ReplicaKeeper {
     }
 
     /** No peer can repair the log of a dropped generation. Every other repair must succeed. */
-    private void evictUnrepaired(GroupPlan plan, ReplicaRuntime.Group group) {
+    private void evictUnrepaired(GroupPlan plan, OpenGroup group) {
         NodeId damaged = plan.unrepaired;
         if (damaged == null
                 || !plan.isVoter(damaged)
@@ -204,7 +205,7 @@ final class ReplicaKeeper {
                 plan.ledger.newState(() -> host.isReplaced() && !node.isKnownToAllPeers());
         host.log((isStored ? "opens" : "adds") + " group " + plan.number);
         try {
-            ReplicaRuntime.Group group =
+            OpenGroup group =
                     isStored
                             ? node.open(plan.number, state)
                             : node.add(plan.number, plan.founders, plan.engine, Map.of(), state);
@@ -219,7 +220,7 @@ final class ReplicaKeeper {
         }
     }
 
-    private void move(GroupPlan plan, ReplicaRuntime.Group group) {
+    private void move(GroupPlan plan, OpenGroup group) {
         GroupPlan.Move move = plan.move;
         if (move == null
                 || !move.to().equals(host.id())

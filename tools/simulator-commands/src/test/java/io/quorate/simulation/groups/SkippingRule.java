@@ -1,5 +1,6 @@
 package io.quorate.simulation.groups;
 
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Envelope;
 import io.quorate.api.Member;
@@ -8,7 +9,6 @@ import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.support.ReservedGroups;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.group.Group;
@@ -42,7 +42,7 @@ public enum SkippingRule {
     MUTE_LEADER_IS_REPLACED(failOver(cluster -> cluster.lose(from(1)))),
     DEAF_LEADER_IS_REPLACED(
             failOver(cluster -> cluster.lose(to(1)), SkippingRule.DEAF_SLACK_MILLIS)),
-    CLOSED_LEADER_IS_REPLACED(failOver(cluster -> atNode1(cluster, ReplicaRuntime.Group::close))),
+    CLOSED_LEADER_IS_REPLACED(failOver(cluster -> atNode1(cluster, OpenGroup::close))),
     FAILED_LEADER_IS_REPLACED(failOver(cluster -> atNode1(cluster, SkippingRule::fail))),
     LEADER_OF_A_NEW_ENGINE_IS_REPLACED(SkippingRule::changeOfEngine),
     LOST_COMMIT_NOTICE_IS_MADE_UP_FOR(SkippingRule::lostCommitNotice),
@@ -270,7 +270,7 @@ public enum SkippingRule {
         Setup setup = Setup.of("raft", 2).withLongTimeouts().with("election_timeout_max", "2100ms");
         LinkedCluster cluster = new LinkedCluster(setup, seed).start();
         cluster.run(cluster.random().between(2_500, 3_500));
-        atNode1(cluster, ReplicaRuntime.Group::close);
+        atNode1(cluster, OpenGroup::close);
         long took =
                 cluster.await("node 3 gives up", group -> !followsNode1(cluster.node(3), group))
                         .getMax();
@@ -308,16 +308,16 @@ public enum SkippingRule {
                                         if (calm.setup().skipsTicks()) {
                                             requireCalm(calm, 4_000);
                                         }
-                                        atNode1(calm, ReplicaRuntime.Group::close);
+                                        atNode1(calm, OpenGroup::close);
                                     });
                 });
     }
 
-    private static void atNode1(LinkedCluster cluster, Consumer<ReplicaRuntime.Group> action) {
+    private static void atNode1(LinkedCluster cluster, Consumer<OpenGroup> action) {
         cluster.groups().forEach(group -> action.accept(cluster.node(1).group(group)));
     }
 
-    private static void fail(ReplicaRuntime.Group replica) {
+    private static void fail(OpenGroup replica) {
         Group.of(replica).stopFor(new ConsensusError.ApplyFailed(1, "on purpose"));
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.simulation.namespaces;
 
+import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.Channel;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Envelope;
@@ -8,7 +9,6 @@ import io.quorate.api.HistoryStatus;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.PeerLink;
-import io.quorate.api.ReplicaRuntime;
 import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 
 /** The transport of the first group, as a nested node gets it. The world has only one history. */
 record OuterGate(Transport shared, Runnable beforeAnswer, Runnable onBundle)
-        implements ReplicaRuntime.Gate {
+        implements GatedTransport {
 
     @Override
     public boolean send(Channel channel, Envelope envelope) {
