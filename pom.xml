@@ -40,6 +40,9 @@
     <module>packaging/bom</module>
     <module>testing/test-support</module>
     <module>consensus-api</module>
+    <module>runtime/consensus-support</module>
+    <module>runtime/consensus-host</module>
+    <module>runtime/consensus-storage</module>
     <module>runtime/consensus-runtime</module>
     <module>kv-storage-api</module>
     <module>transport-inmemory</module>
@@ -182,6 +185,21 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>consensus-api</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>consensus-support</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>consensus-host</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>consensus-storage</artifactId>
         <version>${revision}</version>
       </dependency>
       <dependency>
@@ -998,6 +1016,8 @@
                     <dependency>org.junit.jupiter:junit-jupiter</dependency>
                     <dependency>net.jqwik:jqwik</dependency>
                     <dependency>io.quorate:kv-client</dependency>
+                    <!-- An engine brings it for applications, and does not use it itself. -->
+                    <dependency>io.quorate:consensus-runtime</dependency>
                     <!-- A module-info.java requires it on behalf of gRPC. -->
                     <dependency>com.google.guava:guava</dependency>
                     <!-- The compiler needs the superclass of a class of gRPC. -->
@@ -1016,6 +1036,10 @@
                     <dependency>org.junit.platform:junit-platform-commons</dependency>
                   </ignoredNonTestScopedDependencies>
                   <ignoredUsedUndeclaredDependencies>
+                    <!-- Tests get them with the runtime. A test scope would take them from the product. -->
+                    <dependency>io.quorate:consensus-support</dependency>
+                    <dependency>io.quorate:consensus-host</dependency>
+                    <dependency>io.quorate:consensus-storage</dependency>
                     <!-- Tests get it with the test kit. -->
                     <dependency>io.quorate:simulator</dependency>
                     <!-- Netty 4.1 has another name for it; netty-handler brings the right one. -->
@@ -1229,43 +1253,29 @@
               <detectOfflineLinks>false</detectOfflineLinks>
               <!-- The pages of uses would list hidden types. -->
               <use>false</use>
-              <!-- The API of docs/VERSIONS.md. What is internal within it has the tag @hidden. -->
+              <!-- The packages of docs/api.txt. What is internal within it has the tag @hidden. -->
               <sourceFileIncludes>
                 <include>io/quorate/admin/v1/*.java</include>
                 <include>io/quorate/group/v1/*.java</include>
                 <include>io/quorate/api/*.java</include>
-                <include>io/quorate/api/session/*.java</include>
-                <include>io/quorate/api/support/*.java</include>
                 <include>io/quorate/bench/*.java</include>
                 <include>io/quorate/kv/*.java</include>
                 <include>io/quorate/client/*.java</include>
                 <include>io/quorate/kv/client/*.java</include>
-                <include>io/quorate/kv/grpc/*.java</include>
-                <include>io/quorate/kv/health/*.java</include>
                 <include>io/quorate/kv/program/*.java</include>
                 <include>io/quorate/kv/protocol/*.java</include>
-                <include>io/quorate/kv/protocol/batch/*.java</include>
-                <include>io/quorate/kv/rocksdb/*.java</include>
-                <include>io/quorate/kv/state/*.java</include>
-                <include>io/quorate/kv/thrift/*.java</include>
                 <include>io/quorate/kv/v1/*.java</include>
                 <include>io/quorate/micrometer/*.java</include>
                 <include>io/quorate/runtime/*.java</include>
                 <include>io/quorate/runtime/core/*.java</include>
                 <include>io/quorate/runtime/generation/*.java</include>
                 <include>io/quorate/runtime/host/*.java</include>
-                <include>io/quorate/runtime/node/*.java</include>
-                <include>io/quorate/runtime/platform/*.java</include>
-                <include>io/quorate/runtime/repair/*.java</include>
                 <include>io/quorate/runtime/restore/*.java</include>
-                <include>io/quorate/runtime/session/*.java</include>
-                <include>io/quorate/runtime/storage/*.java</include>
                 <include>io/quorate/spring/*.java</include>
                 <include>io/quorate/store/rocksdb/*.java</include>
                 <include>io/quorate/store/sqlite/*.java</include>
                 <include>io/quorate/testkit/client/*.java</include>
                 <include>io/quorate/testkit/engine/*.java</include>
-                <include>io/quorate/testkit/history/*.java</include>
                 <include>io/quorate/testkit/kv/*.java</include>
                 <include>io/quorate/testkit/net/*.java</include>
                 <include>io/quorate/testkit/race/*.java</include>
@@ -1275,10 +1285,7 @@
                 <include>io/quorate/testkit/store/*.java</include>
                 <include>io/quorate/testkit/submit/*.java</include>
                 <include>io/quorate/testkit/transport/*.java</include>
-                <include>io/quorate/transport/grpc/*.java</include>
-                <include>io/quorate/transport/inmemory/*.java</include>
                 <include>io/quorate/transport/net/*.java</include>
-                <include>io/quorate/transport/thrift/*.java</include>
               </sourceFileIncludes>
             </configuration>
             <executions>

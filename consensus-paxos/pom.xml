@@ -21,6 +21,14 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>consensus-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>consensus-host</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>consensus-runtime</artifactId>
     </dependency>
     <dependency>
@@ -79,52 +87,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Programs that take the simulated worlds from the test jar, and not from simulator-paxos,
-           find a copy in it. That module depends on this one, so the copy is built from source. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>worlds</id>
-            <goals>
-              <goal>add-test-source</goal>
-              <goal>add-test-resource</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>../testing/simulator-paxos/src/main/java</source>
-              </sources>
-              <resources>
-                <resource>
-                  <directory>../testing/simulator-paxos/src/main/resources</directory>
-                </resource>
-              </resources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>worlds</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- A release has the test jar with the worlds, even if it compiles no other tests. -->
-      <id>release</id>
-      <properties>
-        <maven.test.skip>false</maven.test.skip>
-      </properties>
-    </profile>
-  </profiles>
 </project>

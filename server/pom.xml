@@ -27,6 +27,18 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>consensus-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>consensus-host</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>consensus-storage</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>consensus-runtime</artifactId>
     </dependency>
     <dependency>
@@ -261,6 +273,24 @@
       <properties>
         <quorate.server.worlds>1000</quorate.server.worlds>
       </properties>
+    </profile>
+    <profile>
+      <!-- A build without tests has no test jars. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!command</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>consensus-runtime</artifactId>
+          <version>${revision}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>

@@ -25,6 +25,10 @@
       <artifactId>consensus-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>consensus-support</artifactId>
+    </dependency>
+    <dependency>
       <!-- The application chooses the version, with its registry. -->
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>

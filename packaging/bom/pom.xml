@@ -27,6 +27,21 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>consensus-support</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>consensus-host</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>consensus-storage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>consensus-runtime</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -344,8 +344,6 @@
               <overview>${maven.multiModuleProjectDirectory}/consensus-api/src/main/javadoc/overview.html</overview>
               <sourceFileIncludes>
                 <include>io/quorate/api/*.java</include>
-                <include>io/quorate/api/session/*.java</include>
-                <include>io/quorate/api/support/*.java</include>
                 <include>io/quorate/client/*.java</include>
               </sourceFileIncludes>
             </configuration>

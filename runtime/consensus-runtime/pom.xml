@@ -13,12 +13,24 @@
 
   <artifactId>consensus-runtime</artifactId>
   <name>Quorate consensus runtime</name>
-  <description>Runs the replicas of any engine: their threads, write-ahead log, snapshots, client sessions and changes of members.</description>
+  <description>Builds a replica around any engine: its client sessions, its operations, its repairs and nodes with many groups.</description>
 
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>consensus-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>consensus-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>consensus-host</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>consensus-storage</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -50,4 +62,49 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Its transport that a test moves by hand, for the server. -->
+            <id>fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <!-- A build without tests has no test jars. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!command</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>consensus-host</artifactId>
+          <version>${revision}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>consensus-storage</artifactId>
+          <version>${revision}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -1,31 +1,33 @@
-/**
- * The contracts of Quorate: engines, state machines, transports, storage, and their common types.
- */
+/** The contracts of Quorate: engines, state machines, transports, storage, and their common types. */
 // The modules that it exports to are compiled later.
 @SuppressWarnings("module")
 module io.quorate.api {
     requires static transitive org.jspecify;
 
-    // Only beside gRPC, whose libraries require it.
-    requires static java.logging;
-
     exports io.quorate.api;
-    exports io.quorate.api.session;
-    exports io.quorate.api.support;
-    exports io.quorate.api.library to
+    exports io.quorate.api.internal to
             io.quorate.admin,
-            io.quorate.backup.s3store,
+            io.quorate.backup,
             io.quorate.client,
-            io.quorate.kv.grpc,
-            io.quorate.kv.thrift,
-            io.quorate.micrometer,
-            io.quorate.paxos,
-            io.quorate.raft,
+            io.quorate.host,
+            io.quorate.kv.client,
+            io.quorate.kv.etcd,
+            io.quorate.kv.protocol,
+            io.quorate.kv.resp,
+            io.quorate.kv.rocksdb,
+            io.quorate.runtime,
+            io.quorate.simulator,
+            io.quorate.storage,
+            io.quorate.store.rocksdb,
             io.quorate.store.sqlite,
-            io.quorate.transport.grpc,
-            io.quorate.transport.thrift;
+            io.quorate.support,
+            io.quorate.testkit,
+            io.quorate.transport.inmemory,
+            io.quorate.transport.net;
 
-    uses io.quorate.runtime.replica.AdminPortProvider;
+    // For Quorate's jars that are no modules, such as the server. Only at run time.
+    opens io.quorate.api.internal;
+
     uses io.quorate.api.CheckpointFormat;
     uses io.quorate.api.EngineProvider;
     uses io.quorate.api.ReplicaRuntime;

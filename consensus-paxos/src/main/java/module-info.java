@@ -4,11 +4,9 @@
  */
 module io.quorate.paxos {
     requires transitive io.quorate.api;
-    requires io.quorate.runtime;
+    requires io.quorate.host;
     requires com.google.protobuf;
     requires static transitive org.jspecify;
-
-    exports io.quorate.paxos;
 
     provides io.quorate.api.EngineProvider with
             io.quorate.paxos.PaxosEngineProvider;

@@ -15,13 +15,12 @@ module io.quorate.transport.grpc {
     requires io.netty.transport;
     requires io.netty.transport.classes.epoll;
     requires org.slf4j;
+    requires io.quorate.support;
     requires static transitive org.jspecify;
 
     // gRPC's jars are automatic modules, which cannot declare that they need these.
     requires com.google.common;
     requires io.netty.codec.http2;
-
-    exports io.quorate.transport.grpc;
 
     provides io.quorate.api.TransportProvider with
             io.quorate.transport.grpc.GrpcTransportProvider;

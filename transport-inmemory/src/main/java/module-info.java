@@ -4,8 +4,6 @@ module io.quorate.transport.inmemory {
     requires org.slf4j;
     requires static transitive org.jspecify;
 
-    exports io.quorate.transport.inmemory;
-
     provides io.quorate.api.TransportProvider with
             io.quorate.transport.inmemory.InMemoryTransportProvider;
 }

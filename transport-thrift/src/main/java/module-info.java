@@ -5,9 +5,8 @@ module io.quorate.transport.thrift {
     requires io.quorate.transport.net;
     requires org.apache.thrift;
     requires org.slf4j;
+    requires io.quorate.support;
     requires static transitive org.jspecify;
-
-    exports io.quorate.transport.thrift;
 
     provides io.quorate.api.TransportProvider with
             io.quorate.transport.thrift.ThriftTransportProvider;

@@ -15,6 +15,7 @@ module io.quorate.backup.s3store {
     requires software.amazon.awssdk.services.s3;
     requires software.amazon.awssdk.services.sts;
     requires software.amazon.awssdk.utils;
+    requires io.quorate.support;
     requires static org.jspecify;
 
     provides io.quorate.backup.store.ObjectStoreProvider with

@@ -11,6 +11,7 @@ module io.quorate.client {
     requires io.netty.common;
     requires io.netty.handler;
     requires io.netty.transport;
+    requires io.quorate.support;
     requires static transitive org.jspecify;
 
     // gRPC's jars are automatic modules, which cannot declare that they need these.

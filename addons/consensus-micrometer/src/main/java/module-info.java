@@ -2,6 +2,7 @@
 module io.quorate.micrometer {
     requires transitive io.quorate.api;
     requires transitive micrometer.core;
+    requires io.quorate.support;
     requires static transitive org.jspecify;
 
     exports io.quorate.micrometer;

@@ -12,6 +12,7 @@ module io.quorate.kv.etcd {
     requires io.netty.common;
     requires io.quorate.kv.grpc;
     requires org.slf4j;
+    requires io.quorate.support;
     requires static transitive org.jspecify;
 
     provides io.quorate.kv.migration.MigrationProvider with

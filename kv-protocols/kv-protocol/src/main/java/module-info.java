@@ -7,10 +7,10 @@ module io.quorate.kv.protocol {
     requires transitive io.quorate.kv;
     requires transitive com.google.protobuf;
     requires io.quorate.calls;
+    requires transitive io.quorate.support;
     requires static transitive org.jspecify;
 
     exports io.quorate.kv.protocol;
-    exports io.quorate.kv.protocol.batch;
     exports io.quorate.kv.migration to
             io.quorate.kv.etcd,
             io.quorate.kv.resp;
@@ -28,6 +28,9 @@ module io.quorate.kv.protocol {
     exports io.quorate.kv.protocol.traffic to
             io.quorate.kv.etcd,
             io.quorate.kv.resp;
+    exports io.quorate.kv.protocol.batch to
+            io.quorate.kv.etcd,
+            io.quorate.kv.resp;
 
     // For Quorate's jars that are no modules, such as the server. Only at run time.
     opens io.quorate.kv.migration;
@@ -35,6 +38,7 @@ module io.quorate.kv.protocol {
     opens io.quorate.kv.protocol.meter;
     opens io.quorate.kv.protocol.namespace;
     opens io.quorate.kv.protocol.traffic;
+    opens io.quorate.kv.protocol.batch;
 
     uses io.quorate.kv.migration.MigrationProvider;
     uses io.quorate.kv.protocol.KvFrontEndProvider;

@@ -11,8 +11,6 @@ module io.quorate.kv.resp {
     requires org.slf4j;
     requires static transitive org.jspecify;
 
-    exports io.quorate.kv.resp;
-
     provides io.quorate.kv.migration.MigrationProvider with
             io.quorate.kv.resp.migrate.RespMigrationProvider;
     provides io.quorate.kv.protocol.KvFrontEndProvider with

@@ -9,9 +9,8 @@ module io.quorate.kv.thrift {
     requires io.netty.transport;
     requires org.apache.thrift;
     requires org.slf4j;
+    requires io.quorate.support;
     requires static transitive org.jspecify;
-
-    exports io.quorate.kv.thrift;
 
     provides io.quorate.kv.protocol.KvProtocol with
             io.quorate.kv.thrift.ThriftKvProtocol;

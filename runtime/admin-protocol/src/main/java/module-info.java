@@ -7,11 +7,11 @@
 module io.quorate.admin.protocol {
     requires transitive io.quorate.api;
     requires transitive com.google.protobuf;
+    requires io.quorate.support;
     requires static transitive org.jspecify;
 
     exports io.quorate.admin.v1;
     exports io.quorate.group.v1;
-    exports io.quorate.kv.health;
     exports io.quorate.kv.v1;
     exports io.quorate.admin.wire to
             io.quorate.admin,
@@ -20,7 +20,10 @@ module io.quorate.admin.protocol {
             io.quorate.kv.grpc,
             io.quorate.kv.protocol,
             io.quorate.kv.resp;
+    exports io.quorate.kv.health to
+            io.quorate.admin;
 
     // For Quorate's jars that are no modules, such as the server. Only at run time.
     opens io.quorate.admin.wire;
+    opens io.quorate.kv.health;
 }

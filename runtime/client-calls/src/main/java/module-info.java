@@ -3,6 +3,7 @@
 @SuppressWarnings("module")
 module io.quorate.calls {
     requires transitive io.quorate.api;
+    requires io.quorate.support;
     requires static transitive org.jspecify;
 
     exports io.quorate.calls to

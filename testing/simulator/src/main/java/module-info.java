@@ -6,9 +6,11 @@ module io.quorate.simulator {
     requires java.management;
     requires static transitive org.jspecify;
 
-    exports io.quorate.testkit.history;
     exports io.quorate.testkit.race;
     exports io.quorate.testkit.search;
     exports io.quorate.testkit.sim;
     exports io.quorate.testkit.submit;
+
+    // For Quorate's jars that are no modules, such as the server. Only at run time.
+    opens io.quorate.testkit.history;
 }
