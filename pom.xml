@@ -160,7 +160,7 @@
     <!-- The last compiler of these JVMs and of the processes that they start: the first one suits
       short tests, the fourth long computations. -->
     <test.compiler>1</test.compiler>
-    <!-- Whether the tests enforce ARCHITECTURE.md's table of threads; needs test-support. -->
+    <!-- Whether the tests enforce docs/internals/THREADS.md; needs test-support. -->
     <test.threads>false</test.threads>
     <test.tmp>${java.io.tmpdir}</test.tmp>
     <!-- What shortens a test, and what no real node has. Less inlining halves the time of

@@ -2,6 +2,10 @@ package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.testing.Checkout;
+import java.util.HashMap;
+import java.nio.file.Path;
+import java.nio.file.Files;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
@@ -21,6 +25,10 @@ import org.junit.jupiter.api.Test;
 
 /** The rules that keep engines, transports, stores and the server from knowing each other. */
 class ArchitectureTest {
+    private static final long API_LINES_MAX = 11_000;
+
+    private static final Map<String, Path> MODULES = Checkout.modules();
+
     private static List<ClassUses> quorate;
 
     @BeforeAll
@@ -48,15 +56,70 @@ class ArchitectureTest {
 
     @Test
     void apiKnowsNothingButItself() {
+        forbid(in("io.quorate.api.."), outside("io.quorate.api..", "java..", "org.jspecify.."));
+    }
+
+    @Test
+    void apiHasNoThreadNoSocketAndNoParserOfKeys() {
         forbid(
                 in("io.quorate.api.."),
-                outside(
-                        "io.quorate.api..",
-                        "java..",
-                        "javax.crypto.spec",
-                        "javax.net.ssl",
-                        "javax.security.auth.x500",
-                        "org.jspecify.."));
+                in("java.security.spec")
+                        .or(matching("java.lang.Thread#(<init>|start.*|of[A-Z].*)|java.util.Timer"))
+                        .or(matching("java.util.concurrent.(Executors|ForkJoinPool|.*PoolExecutor|.*#[a-z]+Async)"))
+                        .or(matching("java.(net|nio.channels).*(Socket|Selector|Datagram).*")));
+    }
+
+    @Test
+    void apiCanBeReadInAnHour() throws IOException {
+        long lines = 0;
+        try (Stream<Path> files = Files.walk(MODULES.get("consensus-api").resolve("src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                lines += Files.readAllLines(file).size();
+            }
+        }
+        assertThat(lines).as("the lines of consensus-api; helpers belong in consensus-support").isBetween(1_000L, API_LINES_MAX);
+    }
+
+    @Test
+    void eachLayerKnowsOnlyThoseBelowIt() {
+        List<String> layers = List.of("consensus-api", "consensus-support", "consensus-host", "consensus-storage", "consensus-runtime");
+        for (int i = 0; i < layers.size(); i++) {
+            forbid(ofModules(List.of(layers.get(i))), in("io.quorate..").and(ofModules(layers.subList(0, i + 1)).negate()));
+        }
+    }
+
+    @Test
+    void enginesKnowTheHostAndNothingAboveIt() {
+        for (String engine : List.of("consensus-mock", "consensus-paxos", "consensus-raft")) {
+            Predicate<String> own = in(engine.replace("consensus-", "io.quorate.") + "..");
+            forbid(
+                    ofModules(List.of(engine)).and(name -> hasSource(engine, name)),
+                    in("io.quorate..").and(own.or(ofModules(List.of("consensus-api", "consensus-support", "consensus-host"))).negate()));
+        }
+    }
+
+    @Test
+    void theRootShowsTheMission() {
+        Map<String, Set<String>> byFolder = new TreeMap<>();
+        for (Path module : MODULES.values()) {
+            Path parent = Checkout.root().relativize(module.getParent());
+            byFolder.computeIfAbsent(parent.toString(), _ -> new TreeSet<>()).add(module.getFileName().toString());
+        }
+        assertThat(byFolder.get(""))
+                .containsExactlyInAnyOrder(
+                        "consensus-api", "consensus-mock", "consensus-paxos", "consensus-raft", "transport-inmemory", "transport-grpc", "transport-thrift", "kv-storage-api", "kv-rocksdb", "server", "it-tests", "cli");
+        assertThat(byFolder).containsOnlyKeys("", "addons", "examples", "kv-protocols", "packaging", "runtime", "testing", "tools");
+    }
+
+    /** The names in the packages of some modules. */
+    private static Predicate<String> ofModules(List<String> artifacts) {
+        Map<String, Boolean> byPackage = new HashMap<>();
+        return name -> byPackage.computeIfAbsent(packageOf(name), each -> artifacts.stream().anyMatch(artifact -> hasSource(artifact, each + ".package-info")));
+    }
+
+    private static boolean hasSource(String artifact, String name) {
+        String file = name.replaceAll("[$#].*", "").replace('.', '/') + ".java";
+        return Files.exists(MODULES.get(artifact).resolve("src/main/java").resolve(file));
     }
 
     /** Its thread never ends, and keeps the class loader of the application that used it first. */
@@ -64,7 +127,7 @@ class ArchitectureTest {
     void theLibraryLeavesTheJdksTimerAlone() {
         forbid(
                 in(
-                        "io.quorate.api..",
+                        "io.quorate.api..", "io.quorate.support..",
                         "io.quorate.runtime..",
                         "io.quorate.transport..",
                         "io.quorate.admin..",
@@ -82,7 +145,7 @@ class ArchitectureTest {
                 in("io.quorate.mock.."),
                 outside(
                         "io.quorate.mock..",
-                        "io.quorate.api..",
+                        "io.quorate.api..", "io.quorate.support..",
                         "io.quorate.runtime..",
                         "java..",
                         "org.jspecify..",
@@ -114,7 +177,7 @@ class ArchitectureTest {
                         forbid(
                                 in(own),
                                 oursOutside(
-                                        own, "io.quorate.transport.net..", "io.quorate.api..")));
+                                        own, "io.quorate.transport.net..", "io.quorate.api..", "io.quorate.support..")));
     }
 
     @Test
@@ -123,7 +186,7 @@ class ArchitectureTest {
                 in("io.quorate.transport.net.."),
                 outside(
                         "io.quorate.transport.net..",
-                        "io.quorate.api..",
+                        "io.quorate.api..", "io.quorate.support..",
                         "java..",
                         "javax.net.ssl..",
                         "org.jspecify..",
@@ -135,7 +198,9 @@ class ArchitectureTest {
         forbid(
                 // Micronaut's definition of a bean names all interfaces of its class.
                 in("io.quorate.server..", "io.quorate.cli..")
-                        .and(name -> !name.endsWith("$Definition")),
+                        .and(name -> !name.endsWith("$Definition"))
+                        // It watches a replica catch up with a building block of the cores.
+                        .and(name -> !name.contains(".moves.ReplicaMover")),
                 in(
                         "io.quorate.runtime",
                         "io.quorate.runtime.core..",
@@ -165,7 +230,7 @@ class ArchitectureTest {
                         "io.quorate.calls",
                         "io.quorate.kv.program",
                         "io.quorate.kv",
-                        "io.quorate.api.."));
+                        "io.quorate.api..", "io.quorate.support.."));
         forbid(
                 in(
                         "io.quorate.kv.etcd..",
@@ -187,7 +252,7 @@ class ArchitectureTest {
                         "io.quorate.kv.program",
                         "io.quorate.admin.v1..",
                         "io.quorate.kv",
-                        "io.quorate.api.."));
+                        "io.quorate.api..", "io.quorate.support.."));
         Predicate<String> protocols =
                 in(
                         "io.quorate.kv.etcd..",
@@ -210,13 +275,13 @@ class ArchitectureTest {
     void remoteClientKnowsNoEngineAndNoStorage() {
         forbid(
                 in("io.quorate.calls"),
-                outside("io.quorate.calls", "io.quorate.api..", "java..", "org.jspecify.."));
+                outside("io.quorate.calls", "io.quorate.api..", "io.quorate.support..", "java..", "org.jspecify.."));
         forbid(
                 in("io.quorate.client.."),
                 oursOutside(
                         "io.quorate.client..",
                         "io.quorate.calls",
-                        "io.quorate.api..",
+                        "io.quorate.api..", "io.quorate.support..",
                         "io.quorate.admin.wire",
                         "io.quorate.group.v1"));
     }
@@ -227,7 +292,7 @@ class ArchitectureTest {
                 in("io.quorate.admin.."),
                 oursOutside(
                         "io.quorate.admin..",
-                        "io.quorate.api..",
+                        "io.quorate.api..", "io.quorate.support..",
                         "io.quorate.runtime..",
                         "io.quorate.group.v1",
                         "io.quorate.kv.health",
@@ -245,7 +310,7 @@ class ArchitectureTest {
                 in("io.quorate.simulation.."),
                 oursOutside(
                         "io.quorate.simulation..",
-                        "io.quorate.api..",
+                        "io.quorate.api..", "io.quorate.support..",
                         "io.quorate.bench..",
                         "io.quorate.cli..",
                         "io.quorate.runtime.host",
@@ -284,7 +349,7 @@ class ArchitectureTest {
                 in("io.quorate.bench.."),
                 oursOutside(
                         "io.quorate.bench..",
-                        "io.quorate.api..",
+                        "io.quorate.api..", "io.quorate.support..",
                         "io.quorate.process..",
                         "io.quorate.cli..",
                         "io.quorate.server.config..",

@@ -87,7 +87,7 @@ class EmbeddingIT {
         Set<String> ours =
                 Set.of(
                         "consensus-api",
-                        "consensus-runtime",
+                        "consensus-support", "consensus-host", "consensus-storage", "consensus-runtime",
                         "consensus-" + engine,
                         "transport-net",
                         "transport-" + transport);

@@ -101,7 +101,7 @@ class ReplicatedCodeTest {
                                 Stream.of(REPLICATED),
                                 Stream.of(
                                         "io.quorate.kv",
-                                        "io.quorate.api..",
+                                        "io.quorate.api..", "io.quorate.support..",
                                         "java..",
                                         "org.jspecify..",
                                         "org.slf4j.."))

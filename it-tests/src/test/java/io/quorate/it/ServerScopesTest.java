@@ -102,7 +102,7 @@ class ServerScopesTest {
         assertThat(broughtBy("consensus-client"))
                 .filteredOn(MODULES::containsKey)
                 .containsOnly(
-                        "consensus-client", "client-calls", "admin-protocol", "consensus-api");
+                        "consensus-client", "client-calls", "admin-protocol", "consensus-support", "consensus-api");
         assertThat(broughtBy("kv-thrift")).noneMatch(artifact -> artifact.startsWith("grpc"));
     }
 

@@ -7,27 +7,16 @@
  * effects, so a core can be replayed, simulated and model-checked, and runs unchanged on any
  * transport and storage.
  *
- * <p>Begin at {@link ProtocolCore}. The subpackages run cores, and build a replica around them:
+ * <p>Begin at {@link ProtocolCore}. The subpackages run cores:
  *
  * <ul>
- *   <li>An engine: {@code core} has building blocks for cores, {@code host} runs a core, and {@code
- *       storage} has the log and the snapshots. {@code platform} has the contracts of their threads
- *       and disks.
- *   <li>A replica: {@code group} assembles it, {@code session} implements {@code submit}, {@code
- *       admission} refuses an overload, {@code generation} changes its engine, and {@code replica}
- *       connects it to the API.
- *   <li>What a replica has applied: {@code position} lets reads wait for it, and {@code feed} lets
- *       an application follow it. {@code caller} serves other processes.
- *   <li>Between replicas: {@code peer} carries requests, {@code forward} work for the leader, and
- *       {@code transfer} snapshots. {@code dual} changes their transport.
- *   <li>Protecting the data: {@code history} keeps groups apart, {@code database} ties a state on
- *       disk to its group, {@code digest} compares states, {@code verdict} rejects commands that
- *       fail everywhere, {@code repair} mends a storage, and {@code rejoin} replaces a lost one.
- *       {@code start} runs both as a replica starts. {@code backup} writes backups, and {@code
- *       restore} restores them.
- *   <li>Many groups: {@code node} hosts them, and {@code placement} moves them between nodes.
- *   <li>Small tools: {@code support}, and {@code poll} for waiting.
+ *   <li>{@code core} has building blocks for cores.
+ *   <li>{@code host} runs a core, and {@code platform} has the contracts of its threads and disks.
+ *   <li>{@code transfer} carries snapshots between replicas.
+ *   <li>{@code support} has small tools.
  * </ul>
+ *
+ * <p>The modules {@code consensus-storage} and {@code consensus-runtime} add further subpackages, which an engine does not use.
  */
 @NullMarked
 package io.quorate.runtime;

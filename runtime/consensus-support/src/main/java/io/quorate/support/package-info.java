@@ -1,39 +1,17 @@
 /**
- * Files, threads and limits that Quorate's modules share. It depends on no library, and is not part
- * of the contracts for engines, transports, storages or state machines.
+ * What Quorate's modules share besides the contract. It depends on no library. Internal.
  *
- * <p>Begin at {@link DurableFiles}, which writes files that survive a power failure.
+ * <p>Begin at {@link OpenParts}, which closes what was opened, and at {@link ThreadSet}, which has the threads of a part.
  *
  * <ul>
- *   <li>{@link PrivateFiles} keeps other users of the machine out of files and folders.
- *   <li>{@link Reloadable} reads files that change while a node runs, such as certificates and
- *       tokens.
- *   <li>A {@link Spool} holds a saved state outside the heap, in a {@link SpoolFolder}.
- *   <li>{@link ApplyCost}, {@link RateWindow} and {@link ResultWindow} bound what is in flight, and
- *       {@link OverloadDetector} what waits.
- *   <li>A {@link Recipient} takes the outcome of a call, and a {@link SerialSubscription} hands a
- *       feed to its subscriber.
- *   <li>A {@link RateLimit} paces uploads, and the transfers of a {@link TransferBudget}, which
- *       share their {@link FastestAnswers}.
- *   <li>A {@link ThreadSet} has the threads of a part, and {@link OpenParts} closes parts.
- *   <li>{@link ConnectionLog} keeps stray connections at a gRPC port from flooding the log.
- *   <li>An {@link AddressRace} connects to a host, whose addresses {@link HostLookups} finds.
- *       {@link BlockingSockets} makes its attempts with plain sockets.
+ *   <li>Groups: {@link QuorumRule} says who may elect and decide, {@link ReservedGroups} which numbers carry Quorate's own messages, and {@link SavedCounter} how far a counter skips after a restore.
+ *   <li>Calls: a {@link Burst} wakes a thread once for many of them. A {@link Recipient} takes an outcome, and a {@link SerialSubscription} hands a feed to its subscriber, which {@link TypedFeed} decodes.
+ *   <li>Limits: {@link ApplyCost}, {@link RateWindow} and {@link ResultWindow} bound what is in flight.
+ *   <li>Files: {@link SavedText} reads what people save, {@link Reloadable} reads files that change while a node runs, and a {@link DirectoryLock} keeps a second process out.
+ *   <li>The subpackages: {@code session} has sessions and the group's time, {@code net} connections, {@code tls} keys and certificates, and {@code library} the check of third-party libraries.
  * </ul>
  */
 @NullMarked
 package io.quorate.support;
 
-import io.quorate.api.internal.TransferBudget;
-import io.quorate.api.internal.SpoolFolder;
-import io.quorate.api.internal.Spool;
-import io.quorate.api.internal.RateLimit;
-import io.quorate.api.internal.PrivateFiles;
-import io.quorate.api.internal.OverloadDetector;
-import io.quorate.support.net.HostLookups;
-import io.quorate.api.internal.FastestAnswers;
-import io.quorate.api.internal.DurableFiles;
-import io.quorate.support.net.ConnectionLog;
-import io.quorate.support.net.BlockingSockets;
-import io.quorate.support.net.AddressRace;
 import org.jspecify.annotations.NullMarked;

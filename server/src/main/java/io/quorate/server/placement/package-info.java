@@ -10,6 +10,7 @@
  *       {@code OwnRoom}, {@code ReplicaHeap}.
  *   <li>What runs: {@link Overviews}. {@link RunningQuorum} says whether a namespace can do without
  *       a node, and {@link NamespaceLoad} how busy it is.
+ *   <li>Each node carries a plan out with the package {@code moves}.
  *   <li>Restores: {@link BackupUploads}.
  * </ul>
  */

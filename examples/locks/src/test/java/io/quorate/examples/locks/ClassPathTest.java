@@ -31,8 +31,7 @@ class ClassPathTest {
         assertThat(modules)
                 .containsExactly(
                         "consensus-api",
-                        "consensus-raft",
-                        "consensus-runtime",
+                        "consensus-host", "consensus-raft", "consensus-runtime", "consensus-storage", "consensus-support",
                         "transport-grpc",
                         "transport-net"); // of which transport-grpc is made
         assertThat(loader.getResource("io/quorate/kv/")).isNull();

@@ -10,8 +10,7 @@
  *
  * <ul>
  *   <li>Threads: {@link Lanes} are a replica's executors, from {@code ThreadLanes} or from a node's
- *       {@code LanePools}. {@code CallbackThreads} runs an application's queries, callbacks and
- *       {@link Listeners}. {@link AnswerRoom} bounds the remote queries that run at once.
+ *       {@code LanePools}. {@link Listeners} passes events on. {@link AnswerRoom} bounds the remote queries that run at once.
  *   <li>Detecting a wiped or restored disk: {@code BootHandshake}, {@link NodeHandshake}, {@code
  *       KnownBoots}.
  *   <li>On a node with many groups: {@link GroupHost} provides the shared services, {@link

@@ -1,16 +1,14 @@
 /**
  * Digests, by which replicas find out that their states differ. Internal; not part of the API.
  *
- * <p>For an application's group, begin at {@link Digests}; for the server, at {@code
- * DivergenceCheck}.
+ * <p>Begin at {@link Digests}. The server compares at fixed positions instead, with the same parts.
  *
  * <ul>
  *   <li>Comparing in rounds: {@code DigestSchedule} decides when, {@code Rounds} finds a position,
  *       and a {@code Round} asks each member's {@code Samples} for its {@code Sample}. {@code
  *       Verdicts} decides what counts as proof, and {@code Findings} keeps the members that differ.
  *       {@code DifferingTables} finds out where.
- *   <li>Comparing at fixed positions: {@code IntervalDigests}, {@code DigestTally}; at a given one:
- *       {@code RequestedDigests}.
+ *   <li>Counting equal digests: {@link DigestTally}.
  *   <li>Reading a state: {@link DigestedStateMachine} pauses at the {@link DigestPositions}, and
  *       {@code StateReader} takes a {@code Fingerprint}. {@code Rejections} records which commands
  *       were rejected.

@@ -26,7 +26,7 @@ public final class ThreadCheck implements AfterAllCallback {
         if (rules != null) {
             return;
         }
-        rules = new ThreadRules(ThreadTable.read(Checkout.root().resolve("ARCHITECTURE.md")));
+        rules = new ThreadRules(ThreadTable.read(Checkout.root().resolve("docs/internals/THREADS.md")));
         Probes.reportTo(rules);
         Instrumentation jvm = ByteBuddyAgent.install();
         jvm.addTransformer(new ProbeInserter(), true);
@@ -44,7 +44,7 @@ public final class ThreadCheck implements AfterAllCallback {
         List<String> violations = rules.takeViolations();
         if (!violations.isEmpty()) {
             throw new AssertionError(
-                    "against the table of threads in ARCHITECTURE.md:\n\n"
+                    "against the table of threads in docs/internals/THREADS.md:\n\n"
                             + String.join("\n", violations));
         }
     }

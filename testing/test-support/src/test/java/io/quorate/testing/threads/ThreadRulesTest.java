@@ -26,7 +26,7 @@ class ThreadRulesTest {
 
     @BeforeEach
     void loadTheSampleAsIfItWereTheProduct() throws IOException, ReflectiveOperationException {
-        rules = new ThreadRules(ThreadTable.read(Checkout.root().resolve("ARCHITECTURE.md")));
+        rules = new ThreadRules(ThreadTable.read(Checkout.root().resolve("docs/internals/THREADS.md")));
         Probes.reportTo(rules);
         sample = new Loader().withProbes(Sample.class).getConstructor().newInstance();
     }
