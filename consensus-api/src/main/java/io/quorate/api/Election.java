@@ -41,7 +41,8 @@ public abstract class Election implements AutoCloseable {
      * @param folder the directory for its votes, which must survive restarts
      */
     public static ElectionBuilder builder(NodeId self, List<Member> members, Path folder) {
-        return ReplicaRuntime.find().election(Replica.builder(self, members, folder, emptyStateMachine()));
+        return ReplicaRuntime.find()
+                .election(Replica.builder(self, members, folder, emptyStateMachine()));
     }
 
     /**
@@ -90,9 +91,9 @@ public abstract class Election implements AutoCloseable {
     public abstract Replica replica();
 
     /**
-     * Resigns permanently, and closes the replica if the election has created it. Waits up to
-     * 10 seconds for the callbacks; called from a callback, it
-     * returns at once, and the election closes after that callback.
+     * Resigns permanently, and closes the replica if the election has created it. Waits up to 10
+     * seconds for the callbacks; called from a callback, it returns at once, and the election
+     * closes after that callback.
      */
     @Override
     public abstract void close();

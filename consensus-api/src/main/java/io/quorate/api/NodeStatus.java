@@ -29,5 +29,4 @@ public record NodeStatus(
         long logBytes,
         long logSyncs,
         Optional<ConsensusError> failure,
-        int stalled) {
-}
+        int stalled) {}

@@ -96,7 +96,8 @@ public abstract class Replica implements AutoCloseable {
      * As {@link #submitWithPosition(Bytes)}, with an {@linkplain #submit(String, Bytes) idempotency
      * key}. A repeated call gets the first one's result, and a later position.
      */
-    public abstract CompletionStage<Positioned<Bytes>> submitWithPosition(String key, Bytes command);
+    public abstract CompletionStage<Positioned<Bytes>> submitWithPosition(
+            String key, Bytes command);
 
     /**
      * A view of this replica that submits commands of the state machine's own type.
@@ -135,7 +136,8 @@ public abstract class Replica implements AutoCloseable {
     /**
      * Reads the state machine as {@link #read(Supplier)} does, with the freshness of {@code mode}.
      */
-    public abstract <T extends @Nullable Object> CompletionStage<T> read(ReadMode mode, Supplier<T> query);
+    public abstract <T extends @Nullable Object> CompletionStage<T> read(
+            ReadMode mode, Supplier<T> query);
 
     /**
      * As {@link #read(Supplier)}, and also returns the position of exactly the state that the query

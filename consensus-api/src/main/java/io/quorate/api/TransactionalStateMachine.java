@@ -1,8 +1,8 @@
 package io.quorate.api;
 
-import io.quorate.api.internal.SpoolFolder;
 import io.quorate.api.internal.CommandBoundary;
 import io.quorate.api.internal.Shortage;
+import io.quorate.api.internal.SpoolFolder;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -19,11 +19,13 @@ public final class TypedAccess {
 
     private TypedAccess() {}
 
-    public static @Nullable ConsensusError problemOf(AbstractTypedStateMachine<?, ?> state, Bytes command) {
+    public static @Nullable ConsensusError problemOf(
+            AbstractTypedStateMachine<?, ?> state, Bytes command) {
         return state.problemOf(command);
     }
 
-    public static @Nullable Throwable causeOf(AbstractTypedStateMachine<?, ?> state, Bytes command, CommandFailedException failure) {
+    public static @Nullable Throwable causeOf(
+            AbstractTypedStateMachine<?, ?> state, Bytes command, CommandFailedException failure) {
         return state.causeOf(command, failure);
     }
 
@@ -35,15 +37,18 @@ public final class TypedAccess {
         return state.results;
     }
 
-    public static <T> CompletionStage<T> runQuery(TypedStateMachine<?, ?> state, Supplier<T> query, Executor executor) {
+    public static <T> CompletionStage<T> runQuery(
+            TypedStateMachine<?, ?> state, Supplier<T> query, Executor executor) {
         return state.runQuery(query, executor);
     }
 
-    public static <T extends @Nullable Object> T runLocked(TypedStateMachine<?, ?> state, Supplier<T> query) {
+    public static <T extends @Nullable Object> T runLocked(
+            TypedStateMachine<?, ?> state, Supplier<T> query) {
         return state.runLocked(query);
     }
 
-    public static <V> Optional<V> queryOneState(TransactionalStateMachine<?, ?, ?> state, LongFunction<V> query) {
+    public static <V> Optional<V> queryOneState(
+            TransactionalStateMachine<?, ?, ?> state, LongFunction<V> query) {
         return state.queryOneState(query);
     }
 

@@ -30,7 +30,6 @@ final class ElectionChoices extends ElectionBuilder {
         this.given = Objects.requireNonNull(given, "replica");
     }
 
-    
     @Override
     public ElectionBuilder replica(Consumer<ReplicaBuilder> configure) {
         if (own == null) {
@@ -41,14 +40,12 @@ final class ElectionChoices extends ElectionBuilder {
         return this;
     }
 
-    
     @Override
     public ElectionBuilder onElected(LongConsumer callback) {
         elected = elected.andThen(callback);
         return this;
     }
 
-    
     @Override
     public ElectionBuilder onDeposed(Runnable callback) {
         Objects.requireNonNull(callback, "callback");
@@ -64,7 +61,6 @@ final class ElectionChoices extends ElectionBuilder {
         return this;
     }
 
-    
     @Override
     public Election start() {
         RunningReplica replica = own == null ? Objects.requireNonNull(given) : (RunningReplica) own.start();

@@ -77,144 +77,123 @@ final class NodeChoices extends ReplicaNodeBuilder {
         this.folder = folder;
     }
 
-    
     @Override
     public ReplicaNodeBuilder cluster(String name) {
         cluster = new ClusterId(name);
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder founding(FoundingRule rule) {
         founding = Objects.requireNonNull(rule, "rule");
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder engine(String name) {
         engine = TypedText.word(name);
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder engineSettings(String name, Map<String, String> settings) {
         engineSettings.put(TypedText.word(name), Map.copyOf(settings));
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder transport(String name) {
         return transport(name, Map.of());
     }
 
-    
     @Override
     public ReplicaNodeBuilder transport(String name, Map<String, String> settings) {
         transport = new ProviderChoice(name, settings);
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder transportChange(TransportChange change) {
         transportChange = Objects.requireNonNull(change, "change");
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder storageSettings(Map<String, String> settings) {
         storageSettings = Map.copyOf(settings);
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder limits(EngineLimits limits) {
         engineLimits = limits;
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder limits(TransportLimits limits) {
         transportLimits = limits;
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder limits(SubmitLimits limits) {
         submitLimits = limits;
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder limits(NodeLimits limits) {
         nodeLimits = limits;
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder balanceLeaders(boolean balances) {
         balancesLeaders = balances;
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder removeGroups(Set<Integer> groups) {
         removedGroups = Set.copyOf(groups);
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder digestInterval(Duration interval) {
         digestInterval = DigestInterval.checked(interval);
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder admin(String address) {
         return admin(address, Map.of());
     }
 
-    
     @Override
     public ReplicaNodeBuilder admin(String address, Map<String, String> settings) {
         ports.choose(AdminPortProvider.ADMIN, address, settings);
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder clientPort(String address) {
         return clientPort(address, Map.of());
     }
 
-    
     @Override
     public ReplicaNodeBuilder clientPort(String address, Map<String, String> settings) {
         ports.choose(AdminPortProvider.CLIENT, address, settings);
         return this;
     }
 
-    
     @Override
     public ReplicaNodeBuilder backups(Map<String, String> settings) {
         backups = Optional.of(Map.copyOf(settings));
         return this;
     }
 
-    
     @Override
     public ReplicaNode start() {
         Part<TransportProvider> transports =

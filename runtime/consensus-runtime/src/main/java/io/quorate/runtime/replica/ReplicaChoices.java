@@ -72,61 +72,52 @@ final class ReplicaChoices extends ReplicaBuilder {
         this.stateMachine = stateMachine;
     }
 
-    
     @Override
     public ReplicaBuilder cluster(String name) {
         cluster = new ClusterId(name);
         return this;
     }
 
-    
     @Override
     public ReplicaBuilder founding(FoundingRule rule) {
         founding = Objects.requireNonNull(rule, "rule");
         return this;
     }
 
-    
     @Override
     public ReplicaBuilder engine(String name) {
         return engine(name, Map.of());
     }
 
-    
     @Override
     public ReplicaBuilder engine(String name, Map<String, String> settings) {
         engine = new ProviderChoice(name, settings);
         return this;
     }
 
-    
     @Override
     public ReplicaBuilder engineFactory(EngineFactory engineFactory) {
         factory = engineFactory;
         return this;
     }
 
-    
     @Override
     public ReplicaBuilder transport(String name) {
         return transport(name, Map.of());
     }
 
-    
     @Override
     public ReplicaBuilder transport(String name, Map<String, String> settings) {
         transport = new ProviderChoice(name, settings);
         return this;
     }
 
-    
     @Override
     public ReplicaBuilder transportChange(TransportChange change) {
         transportChange = Objects.requireNonNull(change, "change");
         return this;
     }
 
-    
     @Override
     public ReplicaBuilder transportFactory(
             BiFunction<TransportProvider, TransportContext, Transport> creator) {
@@ -134,88 +125,75 @@ final class ReplicaChoices extends ReplicaBuilder {
         return this;
     }
 
-    
     @Override
     public ReplicaBuilder storage(String name) {
         return storage(name, Map.of());
     }
 
-    
     @Override
     public ReplicaBuilder storage(String name, Map<String, String> settings) {
         storage = new ProviderChoice(name, settings);
         return this;
     }
 
-    
     @Override
     public ReplicaBuilder limits(EngineLimits limits) {
         engineLimits = limits;
         return this;
     }
 
-    
     @Override
     public ReplicaBuilder limits(TransportLimits limits) {
         transportLimits = limits;
         return this;
     }
 
-    
     @Override
     public ReplicaBuilder limits(SubmitLimits limits) {
         submitLimits = limits;
         return this;
     }
 
-    
     @Override
     public ReplicaBuilder listener(EngineListener listener) {
         listeners.add(listener);
         return this;
     }
 
-    
     @Override
     public ReplicaBuilder digestInterval(Duration interval) {
         digestInterval = DigestInterval.checked(interval);
         return this;
     }
 
-    
     @Override
     public ReplicaBuilder admin(String address) {
         return admin(address, Map.of());
     }
 
-    
     @Override
     public ReplicaBuilder admin(String address, Map<String, String> settings) {
         ports.choose(AdminPortProvider.ADMIN, address, settings);
         return this;
     }
 
-    
     @Override
     public ReplicaBuilder clientPort(String address) {
         return clientPort(address, Map.of());
     }
 
-    
     @Override
     public ReplicaBuilder clientPort(String address, Map<String, String> settings) {
         ports.choose(AdminPortProvider.CLIENT, address, settings);
         return this;
     }
 
-    
     @Override
     public ReplicaBuilder backups(Map<String, String> settings) {
         backups = Optional.of(Map.copyOf(settings));
         return this;
     }
 
-    
     @Override
     public Replica start() {
         Part<EngineProvider> engines = engine.of("engine", Providers.engines());

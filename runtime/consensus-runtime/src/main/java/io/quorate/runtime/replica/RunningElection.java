@@ -23,25 +23,21 @@ final class RunningElection extends Election {
         this.ownsReplica = ownsReplica;
     }
 
-    
     @Override
     public Optional<NodeId> leader() {
         return replica.engine().status().leader();
     }
 
-    
     @Override
     public OptionalLong token() {
         return loop.token();
     }
 
-    
     @Override
     public CompletionStage<Boolean> resign() {
         return loop.resign();
     }
 
-    
     @Override
     public CompletionStage<Void> ended() {
         return loop.ended()
@@ -51,7 +47,6 @@ final class RunningElection extends Election {
                                 .orElseGet(() -> CompletableFuture.completedStage(null)));
     }
 
-    
     @Override
     public Replica replica() {
         return replica;

@@ -95,7 +95,6 @@ final class RunningNode extends ReplicaNode {
         this.elections = ElectionThreads.ofNode(self);
     }
 
-    
     @Override
     public Replica add(int group, List<Member> members, StateMachine stateMachine) {
         String engine = foundEngine;
@@ -110,7 +109,6 @@ final class RunningNode extends ReplicaNode {
         return add(group, members, stateMachine, engine, Map.of());
     }
 
-    
     @Override
     public Replica add(
             int group,
@@ -127,13 +125,11 @@ final class RunningNode extends ReplicaNode {
                 group, stateMachine, () -> node.add(group, sorted, engine, settings, stateMachine));
     }
 
-    
     @Override
     public Replica open(int group, StateMachine stateMachine) {
         return opened(group, stateMachine, () -> node.open(group, stateMachine));
     }
 
-    
     @Override
     public Replica join(
             int group, List<Member> members, StateMachine stateMachine, Duration timeout) {
@@ -186,7 +182,6 @@ final class RunningNode extends ReplicaNode {
         return open(group, stateMachine);
     }
 
-    
     @Override
     public void changeMembers(int group, MembershipChange change, Duration timeout) {
         await(
@@ -224,7 +219,6 @@ final class RunningNode extends ReplicaNode {
         }
     }
 
-    
     @Override
     public ReplacementStatus replace(
             NodeId lost,
@@ -235,7 +229,6 @@ final class RunningNode extends ReplicaNode {
         return replace(lost, groups, stateMachines, group -> Map.of(), timeout, progress);
     }
 
-    
     @Override
     public ReplacementStatus replace(
             NodeId lost,
@@ -353,7 +346,6 @@ final class RunningNode extends ReplicaNode {
         return new ConsensusException(new ConsensusError.Closed(), e);
     }
 
-    
     @Override
     public void remove(int group) {
         await(
@@ -366,7 +358,6 @@ final class RunningNode extends ReplicaNode {
         node.remove(group);
     }
 
-    
     @Override
     public void destroy(int group) {
         closeReplica(group);
@@ -380,43 +371,36 @@ final class RunningNode extends ReplicaNode {
         }
     }
 
-    
     @Override
     public SortedSet<Integer> groups() {
         return node.groups();
     }
 
-    
     @Override
     public boolean hasHosted(int group) {
         return node.hasHosted(group);
     }
 
-    
     @Override
     public Optional<Replica> replica(int group) {
         return Optional.ofNullable(open.get(group)).map(Open::replica);
     }
 
-    
     @Override
     public NodeStatus status() {
         return node.status();
     }
 
-    
     @Override
     public HistoryStatus history() {
         return node.history();
     }
 
-    
     @Override
     public Optional<TransportChangeStatus> transportChange() {
         return node.transportChange();
     }
 
-    
     @Override
     public List<PeerLink> links() {
         return node.links();

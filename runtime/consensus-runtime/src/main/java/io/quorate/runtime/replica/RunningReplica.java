@@ -93,26 +93,22 @@ final class RunningReplica extends Replica {
                         : Optional.empty();
     }
 
-    
     @Override
     public CompletionStage<Bytes> submit(Bytes command) {
         return submitUntyped(PendingCommand.Kind.PLAIN, null, command);
     }
 
-    
     @Override
     public CompletionStage<Bytes> submit(String key, Bytes command) {
         return submitUntyped(
                 PendingCommand.Kind.PLAIN, Objects.requireNonNull(key, "key"), command);
     }
 
-    
     @Override
     public CompletionStage<Positioned<Bytes>> submitWithPosition(Bytes command) {
         return submitUntyped(PendingCommand.Kind.WITH_POSITION, null, command);
     }
 
-    
     @Override
     public CompletionStage<Positioned<Bytes>> submitWithPosition(String key, Bytes command) {
         return submitUntyped(
@@ -139,7 +135,6 @@ final class RunningReplica extends Replica {
         return invalid == null ? callbacks.refusal() : invalid;
     }
 
-    
     @Override
     public <C, R> TypedReplica<C, R> typed(TypedStateMachine<C, R> state) {
         return typed((AbstractTypedStateMachine<C, R>) state);
@@ -156,7 +151,6 @@ final class RunningReplica extends Replica {
         return new TypedView<>(this, state);
     }
 
-    
     @Override
     public CompletionStage<ProposalResult> propose(Bytes command) {
         ConsensusError problem = problemOf(command);
@@ -165,26 +159,22 @@ final class RunningReplica extends Replica {
                 : CompletableFuture.completedStage(new ProposalResult.Refused(problem));
     }
 
-    
     @Override
     public <T extends @Nullable Object> CompletionStage<T> read(Supplier<T> query) {
         return read(ReadMode.LINEARIZABLE, query);
     }
 
-    
     @Override
     public <T extends @Nullable Object> CompletionStage<T> read(ReadMode mode, Supplier<T> query) {
         return readWhen(pending -> sessions.read(mode, pending), queries.plain(query));
     }
 
-    
     @Override
     public <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(
             Supplier<T> query) {
         return readWithPosition(ReadMode.LINEARIZABLE, query);
     }
 
-    
     @Override
     public <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(
             ReadMode mode, Supplier<T> query) {
@@ -205,7 +195,6 @@ final class RunningReplica extends Replica {
         }
     }
 
-    
     @Override
     public <T extends @Nullable Object> CompletionStage<Positioned<T>> readAt(
             Position position, Supplier<T> query) {
@@ -237,7 +226,6 @@ final class RunningReplica extends Replica {
         return result;
     }
 
-    
     @Override
     public Flow.Publisher<FeedEvent<Bytes, Bytes>> feed(FeedPlace after) {
         Objects.requireNonNull(after, "after");
@@ -260,7 +248,6 @@ final class RunningReplica extends Replica {
         return code;
     }
 
-    
     @Override
     public NodeId awaitLeader(Duration timeout) throws InterruptedException {
         long start = System.nanoTime();
@@ -287,19 +274,16 @@ final class RunningReplica extends Replica {
         return text.toString();
     }
 
-    
     @Override
     public HistoryStatus history() {
         return gate.map(GatedTransport::status).orElse(HistoryStatus.NONE);
     }
 
-    
     @Override
     public Optional<TransportChangeStatus> transportChange() {
         return gate.flatMap(GatedTransport::transportChange);
     }
 
-    
     @Override
     public void found() {
         if (transport instanceof Founder founder) {
@@ -307,13 +291,11 @@ final class RunningReplica extends Replica {
         }
     }
 
-    
     @Override
     public Optional<ConsensusError> failure() {
         return sessions.failure().or(() -> engine.status().failure());
     }
 
-    
     @Override
     public Optional<String> writeProblem() {
         return sessions.writeProblem();
@@ -343,37 +325,31 @@ final class RunningReplica extends Replica {
         return own;
     }
 
-    
     @Override
     public List<PeerLink> links() {
         return transport.links();
     }
 
-    
     @Override
     public void timeSyncs(LongConsumer listener) {
         group.timeSyncs(listener);
     }
 
-    
     @Override
     public GroupAdmin admin() {
         return group.admin();
     }
 
-    
     @Override
     public List<Concern> concerns() {
         return group.concerns();
     }
 
-    
     @Override
     public MemberVersions versions() {
         return sessions.versions();
     }
 
-    
     @Override
     public ConsensusEngine engine() {
         return engine;

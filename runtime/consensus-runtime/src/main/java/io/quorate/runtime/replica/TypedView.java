@@ -37,25 +37,21 @@ final class TypedView<C, R> extends TypedReplica<C, R> {
         this.state = state;
     }
 
-    
     @Override
     public CompletionStage<R> submit(C command) {
         return submitPlain(null, command);
     }
 
-    
     @Override
     public CompletionStage<R> submit(String key, C command) {
         return submitPlain(Objects.requireNonNull(key, "key"), command);
     }
 
-    
     @Override
     public CompletionStage<Positioned<R>> submitWithPosition(C command) {
         return submitPositioned(null, command);
     }
 
-    
     @Override
     public CompletionStage<Positioned<R>> submitWithPosition(String key, C command) {
         return submitPositioned(Objects.requireNonNull(key, "key"), command);
@@ -131,40 +127,34 @@ final class TypedView<C, R> extends TypedReplica<C, R> {
         found.whenComplete((cause, unread) -> FutureFailure.fail(result, failure.initCause(cause)));
     }
 
-    
     @Override
     public <T extends @Nullable Object> CompletionStage<T> read(Supplier<T> query) {
         return replica.read(query);
     }
 
-    
     @Override
     public <A extends @Nullable Object, V> CompletionStage<V> query(
             NamedQuery<A, V> query, A argument) {
         return replica.read(() -> state.answerQuery(query, argument));
     }
 
-    
     @Override
     public <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(
             Supplier<T> query) {
         return replica.readWithPosition(query);
     }
 
-    
     @Override
     public <T extends @Nullable Object> CompletionStage<Positioned<T>> readAt(
             Position position, Supplier<T> query) {
         return replica.readAt(position, query);
     }
 
-    
     @Override
     public Flow.Publisher<FeedEvent<C, R>> feed(FeedPlace after) {
         return new TypedFeed<>(replica.feed(after), TypedAccess.commandsOf(state), TypedAccess.resultsOf(state));
     }
 
-    
     @Override
     public Replica replica() {
         return replica;

@@ -2,6 +2,8 @@ package io.quorate.runtime.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.ReadMode;
+import java.util.function.Function;
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
@@ -40,7 +42,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** The sessions of node 1, which leads an engine that decides at once. Time passes by hand. */
-final class LeaderRig {
+public final class LeaderRig {
 
     static final long NOW_MILLIS = 1_000_000;
     static final int COMMAND_BYTES_MAX = 1_000;
@@ -49,16 +51,17 @@ final class LeaderRig {
 
     final ManualLanes lanes = new ManualLanes();
     final List<Bytes> decided = new ArrayList<>();
-    final ReplicaSessions sessions;
+    public final ReplicaSessions sessions;
     boolean hasMajority = true;
     boolean lacksSpace;
+    public Function<ReadMode, ReadResult> reads = mode -> ReadResult.Ready.at(decided.size());
     List<PeerLink> links = List.of();
     Optional<ConsensusError> failure = Optional.empty();
 
     private final Membership members;
     private EnvelopeListener listener;
 
-    LeaderRig(StateMachine state, NodeId... nodes) {
+    public LeaderRig(StateMachine state, NodeId... nodes) {
         members =
                 Membership.initial(Stream.of(nodes).map(id -> Member.voter(id, "n" + id)).toList());
         EngineContext context =
@@ -84,7 +87,7 @@ final class LeaderRig {
         sessions.start(fake(ConsensusEngine.class, this::engine));
     }
 
-    static <T> T fake(Class<T> type, BiFunction<String, Object[], Object> answers) {
+    public static <T> T fake(Class<T> type, BiFunction<String, Object[], Object> answers) {
         return type.cast(
                 Proxy.newProxyInstance(
                         type.getClassLoader(),
@@ -114,7 +117,7 @@ final class LeaderRig {
     private Object engine(String method, Object[] arguments) {
         return switch (method) {
             case "status" -> status();
-            case "read" -> CompletableFuture.completedFuture(ReadResult.Ready.at(decided.size()));
+            case "read" -> CompletableFuture.completedFuture(reads.apply((ReadMode) arguments[0]));
             case "propose" ->
                     hasMajority
                             ? CompletableFuture.completedFuture(decide((Bytes) arguments[0]))
