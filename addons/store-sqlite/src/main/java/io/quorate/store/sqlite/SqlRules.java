@@ -1,5 +1,7 @@
 package io.quorate.store.sqlite;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
@@ -40,6 +42,12 @@ final class SqlRules {
     private static final Pattern LOCAL_TABLE =
             Pattern.compile("sqlite_(stat\\d|dbpage|stmt)|dbstat|pragma_(.+)");
 
+    private static final int CHECKED_MAX = 512;
+    private static final int CHECKED_LENGTH_MAX = 2_000;
+
+    /** The short scripts that have passed, since most commands repeat a few of them. */
+    private static final Map<String, List<SqlText>> CHECKED = new ConcurrentHashMap<>();
+
     private SqlRules() {}
 
     /**
@@ -48,9 +56,19 @@ final class SqlRules {
      * @throws SQLException if one is not allowed; it says why
      */
     static List<SqlText> check(String sql) throws SQLException {
-        List<SqlText> statements = SqlText.split(sql);
+        List<SqlText> known = CHECKED.get(sql);
+        if (known != null) {
+            return known;
+        }
+        List<SqlText> statements = List.copyOf(SqlText.split(sql));
         for (SqlText statement : statements) {
             check(statement);
+        }
+        if (sql.length() <= CHECKED_LENGTH_MAX) {
+            if (CHECKED.size() >= CHECKED_MAX) {
+                CHECKED.clear();
+            }
+            CHECKED.put(sql, statements);
         }
         return statements;
     }
