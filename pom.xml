@@ -781,10 +781,11 @@
           </configuration>
           <executions>
             <execution>
+              <!-- In place of the warning "exports", PromisedApiTest checks the promised signatures. -->
               <id>default-compile</id>
               <configuration>
                 <compilerArgs>
-                  <arg>-Xlint:all,-processing,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor${lint.generated}</arg>
+                  <arg>-Xlint:all,-exports,-processing,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor${lint.generated}</arg>
                   <arg>${lint.strict}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>-XDstringConcat=inline</arg>
@@ -798,7 +799,7 @@
               <configuration>
                 <useModulePath>false</useModulePath>
                 <compilerArgs>
-                  <arg>-Xlint:all,-processing,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor${lint.generated}</arg>
+                  <arg>-Xlint:all,-exports,-processing,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor${lint.generated}</arg>
                   <arg>${lint.strict}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>

@@ -68,7 +68,6 @@
 
   <properties>
     <test.forks>1</test.forks>
-    <lint.generated>,-exports</lint.generated>
   </properties>
 
   <build>

@@ -138,7 +138,6 @@
 
   <properties>
     <test.forks>1</test.forks>
-    <lint.generated>,-exports</lint.generated>
   </properties>
 
   <build>

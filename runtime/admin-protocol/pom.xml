@@ -44,10 +44,6 @@
     </dependency>
   </dependencies>
 
-  <properties>
-    <lint.generated>,-exports</lint.generated>
-  </properties>
-
   <build>
     <plugins>
       <plugin>

@@ -101,8 +101,6 @@ public final class Progress {
     }
 
     /** Runs a step, which counts what the calling thread reports. It is shown until the next. */
-    // Only Quorate's modules call it, to which its package is exported.
-    @SuppressWarnings("exports")
     public <T, E extends Exception> T during(String text, SpoolFolder.Call<T, E> work) throws E {
         Step outer = CURRENT.get();
         Step begun = new Step(text, Optional::empty);

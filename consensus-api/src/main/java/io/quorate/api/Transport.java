@@ -71,8 +71,6 @@ public interface Transport extends AutoCloseable {
      *
      * @hidden
      */
-    // Only Quorate's modules call it, to which its package is exported.
-    @SuppressWarnings("exports")
     default TransferBudget transfers() {
         return TransferBudget.of(0, TransportLimits.DEFAULT.queueBytesMax());
     }

@@ -164,8 +164,6 @@ public final class RemoteClientBuilder {
      *
      * @hidden
      */
-    // Only the simulator calls this.
-    @SuppressWarnings("exports")
     public RemoteClient connectOn(ClientHost host) {
         return new RemoteClient(
                 host, endpoints, cluster, timeout, new OpenCalls(callsMax, bytesMax));

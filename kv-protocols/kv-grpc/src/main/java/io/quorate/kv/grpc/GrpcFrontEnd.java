@@ -33,8 +33,6 @@ import org.jspecify.annotations.Nullable;
  * A gRPC server for one {@link GrpcApi}, with the node's limits, TLS and health checks. Further
  * ports may share its threads and its limit of connections.
  */
-// Only the server uses it as a PortHost.
-@SuppressWarnings("exports")
 public final class GrpcFrontEnd implements PortHost {
 
     /** How long a client may be silent before the server sends it a keepalive ping. */

@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  *     exist
  * @param cluster the cluster that the call is meant for, as the client has named it; empty for any
  */
-// Only front ends, which run on the class path of a server, name the internal type.
-@SuppressWarnings("exports")
 public record KvCaller(
         Optional<InetAddress> address,
         Optional<CertificateOwner> certificate,

@@ -387,7 +387,6 @@ public final class KvMethod<Q extends Message, A extends Message> {
     }
 
     /** The role that callers of this method need, if nodes authenticate their callers. */
-    @SuppressWarnings("exports")
     public Role needs() {
         return needs;
     }

@@ -46,7 +46,6 @@ public interface KvNode {
      *
      * @param what the name of the command, for the message
      */
-    @SuppressWarnings("exports")
     Optional<KvFailure> refusal(KvCaller caller, Role needed, String what);
 
     KvLimits limits();

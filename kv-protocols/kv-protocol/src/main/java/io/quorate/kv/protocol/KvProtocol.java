@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * A protocol that carries calls between clients and nodes. It provides both the client side and the
  * front end.
  */
-// Only Quorate's modules use the internal types in its signatures.
-@SuppressWarnings("exports")
 public interface KvProtocol extends KvFrontEndProvider {
 
     /** The protocol that clients use by default. Every node serves it. */

@@ -25,8 +25,6 @@ import java.util.function.Supplier;
  *     port
  * @param cluster gives the cluster that each call names; see {@link #inCluster}
  */
-// Programs set the recipient through inGroup and atMember.
-@SuppressWarnings("exports")
 public record KvSecurity(
         Optional<KvTls> tls,
         Optional<KvToken> token,

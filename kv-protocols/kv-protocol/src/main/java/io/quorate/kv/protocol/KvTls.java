@@ -31,10 +31,6 @@ import javax.net.ssl.TrustManager;
  * @param trust the authorities that sign the other side's certificates
  * @param source supplies the content of the files in place of reading them; empty to read them
  */
-// Only front ends, which run on the class path of a server, name the internal type.
-// Only Quorate's modules use the internal types in its signatures.
-@SuppressWarnings("exports")
-@SuppressWarnings("exports")
 public record KvTls(
         Optional<Path> certificate,
         Optional<Path> key,

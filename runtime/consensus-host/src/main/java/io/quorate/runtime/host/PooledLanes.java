@@ -41,8 +41,6 @@ public final class PooledLanes implements Lanes {
     /**
      * @param onClosed runs at the end of each call of {@link #close}
      */
-    // Internal, like the types that it names.
-    @SuppressWarnings("exports")
     public PooledLanes(SerialLane loop, Timer timer, Pools pools, Runnable onClosed) {
         this.loop = loop;
         this.timer = timer;

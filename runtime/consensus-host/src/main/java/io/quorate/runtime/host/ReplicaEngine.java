@@ -55,8 +55,6 @@ import org.slf4j.LoggerFactory;
  *
  * @param <M> the core's messages
  */
-// Only Quorate's modules use the internal types in its signatures.
-@SuppressWarnings("exports")
 public final class ReplicaEngine<M>
         implements ConsensusEngine, ApplyLane, ApplyCost.Source, HostedEngine {
 

@@ -61,8 +61,6 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
     }
 
     /** Creates the callbacks of a group, on the pool of its node. */
-    // Internal, like the type that it names.
-    @SuppressWarnings("exports")
     public CallbackThreads(MemoryBudget budget, CallbackPool ofNode) {
         this(budget, ofNode, false);
     }

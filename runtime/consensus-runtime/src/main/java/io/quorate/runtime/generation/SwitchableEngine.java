@@ -51,8 +51,6 @@ import org.slf4j.LoggerFactory;
  * <p>Until the first change, this class stores nothing of its own, so the plain engine can open the
  * same storage.
  */
-// Only Quorate's modules use the internal types in its signatures.
-@SuppressWarnings("exports")
 public final class SwitchableEngine
         implements ConsensusEngine, ApplyCost.Source, Generations, HostedEngine {
 

@@ -118,8 +118,6 @@ public final class NestedNode implements AutoCloseable {
         }
 
         /** Start and close it only through this object. */
-        // Internal, like the types that it names.
-        @SuppressWarnings("exports")
         public Group group() {
             return hosted.group();
         }

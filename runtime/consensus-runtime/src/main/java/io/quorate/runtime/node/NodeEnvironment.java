@@ -40,8 +40,6 @@ public record NodeEnvironment(
      *
      * @hidden
      */
-    // Internal, like the types that it names.
-    @SuppressWarnings("exports")
     public GatedTransport gate(
             NodePlan plan, HistoryStore store, Transport transport) {
         if (transport instanceof NestedTransport guarded) {

@@ -63,8 +63,6 @@ public final class RepairableGroup {
      * @param context as for {@link StoredGroup#open}
      * @hidden
      */
-    // Internal, like the types that it names.
-    @SuppressWarnings("exports")
     public RepairableGroup(
             StorageContext context, int group, Engines engines, Housekeeping housekeeping) {
         this.housekeeping = housekeeping;

@@ -23,8 +23,6 @@ import java.util.function.Consumer;
  *
  * @hidden
  */
-// Internal, like the types that it names.
-@SuppressWarnings("exports")
 public final class DataFolders {
 
     /** What a recovery has salvaged, in a survivor's folder, until all folders have a copy. */

@@ -348,7 +348,6 @@ public final class ReplicaSessions implements AutoCloseable {
      *
      * @hidden
      */
-    @SuppressWarnings("exports")
     public void checkCommandsOver(PeerCalls calls) {
         CodecCalls created = new CodecCalls(calls, context);
         created.serve(clocks.announcements(), code, lanes);

@@ -22,8 +22,6 @@ public final class SnapshotFiles {
      *
      * @throws IOException also if it has been replaced
      */
-    // Internal, like the types that it names.
-    @SuppressWarnings("exports")
     public static StateFiles of(SnapshotStore store, SnapshotInfo info) throws IOException {
         Optional<StateFiles> checkpoint =
                 store instanceof FileSnapshotStore files

@@ -34,8 +34,6 @@ import org.slf4j.LoggerFactory;
  * <p>It opens two connections to each peer, one for messages and one for bulk, and sends over these
  * only. Envelopes from peers arrive over the connections that the peers open.
  */
-// Only Quorate's modules use the internal types in its signatures.
-@SuppressWarnings("exports")
 public final class NetTransport implements Transport {
 
     private static final Logger LOG = LoggerFactory.getLogger(NetTransport.class);

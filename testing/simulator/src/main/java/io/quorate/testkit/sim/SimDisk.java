@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used by one thread.
  */
-// Only Quorate's modules use the internal types in its signatures.
-@SuppressWarnings("exports")
 public final class SimDisk implements Disk {
 
     private final String description;

@@ -20,8 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** The simulated process in which a {@link SimServer.Instance} runs. */
-// Only Quorate's modules use the internal types in its signatures.
-@SuppressWarnings("exports")
 public final class SimHost {
     private final SimProcess process;
     private final SimCluster cluster;

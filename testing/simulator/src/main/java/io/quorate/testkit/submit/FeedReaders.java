@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * @param <K> how far a reader is in what the group has applied, as the world counts it
  * @hidden
  */
-// Only Quorate's modules use the internal types in its signatures.
-@SuppressWarnings("exports")
 public final class FeedReaders<K> {
     private static final int BOOKMARKS_MAX = 32;
     private static final int DEMAND_MAX = 8;

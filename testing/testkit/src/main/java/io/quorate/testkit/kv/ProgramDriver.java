@@ -34,8 +34,6 @@ import java.util.Optional;
  * Runs key-value programs (stored procedures) on the real state machine, with an in-memory store
  * and a clock that the test controls.
  */
-// Only Quorate's modules use the internal types in its signatures.
-@SuppressWarnings("exports")
 public final class ProgramDriver {
 
     /** The group's time at the beginning, in milliseconds since 1970. */
